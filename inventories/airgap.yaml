@@ -1,4 +1,4 @@
-# Hosts without internet access. All files come from a directory on the controller, with one subdirectory per k3s release.
+# Hosts without internet access. All files come from a directory on your machine, with one subdirectory per k3s version.
 #   tsplay -i inventories/airgap.yaml playbooks/download.yaml
 #   tsplay -i inventories/airgap.yaml playbooks/cluster.yaml
 # yaml-language-server: $schema=.schemas/inventory.schema.json

@@ -17,7 +17,7 @@ k3s_cluster:
 
     # https://github.com/k3s-io/k3s/releases
     k3s_version: v1.37.1+k3s1
-    # Or use the newest release of a channel: stable, latest, or a minor version. Every run resolves it again.
+    # Or use the newest version of a channel: stable, latest, or a minor version. Every run resolves it again.
     # k3s_channel: v1.37
 
     # By default, the first server generates a random token for all nodes. Keep a copy with your backups, because
@@ -27,5 +27,5 @@ k3s_cluster:
     # The name of the cluster. It is the kubectl context, and `reset.yaml` asks for it as confirmation.
     cluster_context: k3s-single
 
-    # Add the cluster to the kubeconfig on the controller. Other clusters in the file are kept.
+    # Add the cluster to the kubeconfig on your machine. Other clusters in the file are kept.
     # kubeconfig: ~/.kube/config

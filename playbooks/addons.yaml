@@ -5,7 +5,7 @@
   listed: { Single steps and special clusters: 54 }
   options:
     rerun_jobs: { type: list, description: 'run these finished Jobs of manifests again, each as NAMESPACE/NAME' }
-    cluster_skip_unreachable: { type: bool, flag: skip-unreachable, description: continue without the agents that do not answer }
+    cluster_skip_unreachable: { type: bool, flag: skip-unreachable, description: continue without agents that do not respond }
   plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>

@@ -15,7 +15,7 @@
     discard_data: { type: bool, description: 'also delete the namespaces, volumes, PVCs and CRDs that you removed from the inventory' }
     discard_sources: { type: list, description: 'delete these removed charts or manifests with their data and all objects of their CRDs' }
     rerun_jobs: { type: list, description: 'run these finished Jobs of manifests again, each as NAMESPACE/NAME' }
-    cluster_skip_unreachable: { type: bool, flag: skip-unreachable, description: continue without the agents that do not answer }
+    cluster_skip_unreachable: { type: bool, flag: skip-unreachable, description: continue without agents that do not respond }
   plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>

@@ -2,7 +2,7 @@
 - description: |
     Copies a backup of the cluster to this machine.
     It has a snapshot, the token and the configuration.
-    The data of volumes is not in it.
+    It does not include volume data.
     Only you can read the directory, BACKUP_DIR/CLUSTER/TIME. tsplay restore DIRECTORY restores it.
   listed: { Back up and restore: 30 }
   examples:

@@ -13,7 +13,7 @@
     force: { type: bool, flag: force-ca, description: install CAs that are not signed by the current root CA }
     confirm: { type: str, description: 'the name of the cluster, if new CAs disconnect all nodes at once' }
     batch: { type: amount, description: 'how many agents restart at once, such as 3 or 25% (cluster_agents_at_once)' }
-    cluster_skip_unreachable: { type: bool, flag: skip-unreachable, description: continue without the agents that do not answer }
+    cluster_skip_unreachable: { type: bool, flag: skip-unreachable, description: continue without agents that do not respond }
   plan: ask
   result: true
   possible_values:

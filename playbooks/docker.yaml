@@ -6,7 +6,7 @@
   examples:
     - tsplay docker -i localhost, --k3s-version v1.37.1 --agents 2
   options:
-    k3s_version: { type: version, build: k3s1, description: the version of k3s }
+    k3s_version: { type: version, build: k3s1, description: the k3s version }
     k3s_docker_agents: { type: int, flag: agents, description: the number of agents }
     k3s_docker_servers: { type: int, flag: servers, choices: ['1', '3', '5', '7'], description: 'the number of servers: 1, 3, 5 or 7' }
     k3s_docker_state: { type: str, flag: state, value: absent, choices: [present, absent], description: remove the cluster and its data }

@@ -11,7 +11,7 @@
     drain: { type: bool, flag: no-drain, description: do not drain the nodes }
     with_etcd: { type: bool, description: 'also update the separate etcd hosts, one at a time' }
     batch: { type: amount, description: 'how many agents are updated at once, such as 3 or 25% (cluster_agents_at_once)' }
-    cluster_skip_unreachable: { type: bool, flag: skip-unreachable, description: continue without the agents that do not answer }
+    cluster_skip_unreachable: { type: bool, flag: skip-unreachable, description: continue without agents that do not respond }
   plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>

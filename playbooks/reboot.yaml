@@ -11,7 +11,7 @@
     with_etcd: { type: bool, description: 'also reboot the separate etcd hosts, one at a time' }
     batch: { type: amount, description: 'how many agents reboot at once, such as 3 or 25% (cluster_agents_at_once)' }
     min_uptime: { type: int, value: SECONDS, description: skip hosts that have been up for a shorter time }
-    cluster_skip_unreachable: { type: bool, flag: skip-unreachable, description: continue without the agents that do not answer }
+    cluster_skip_unreachable: { type: bool, flag: skip-unreachable, description: continue without agents that do not respond }
   plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - description: |
-    Removes one node, and Kubernetes from its host.
+    Removes one node, and uninstalls Kubernetes from it.
     It works for every node: the first server too, and nodes whose host is down or no longer in the inventory.
   listed: { Change nodes: 23 }
   examples:
@@ -9,7 +9,7 @@
     node: { type: str, value: NODE, argument: true, prompted: true, description: the name of the node or of its host; node/NAME or host/NAME if a name is ambiguous }
     force: { type: bool, flag: force-removal, description: 'continue if the drain fails, if an etcd member leaves while another is down, or if the host of a working node is unreachable' }
     discard_volumes: { type: bool, description: accept the loss of the volumes on the node }
-    cluster_skip_unreachable: { type: bool, flag: skip-unreachable, description: continue without the agents that do not answer }
+    cluster_skip_unreachable: { type: bool, flag: skip-unreachable, description: continue without agents that do not respond }
   plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>

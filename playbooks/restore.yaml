@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - description: |
     Restores the cluster from a backup or a snapshot.
-    It can also use the data of one server.
+    It can also recover from the data of one server.
     After an interruption, the same command continues.
   listed: { Back up and restore: 33 }
   examples:
@@ -11,7 +11,7 @@
   options:
     backup: { type: path, value: BACKUP, argument: true, excludes: [snapshot, from], description: a directory that tsplay backups lists }
     snapshot: { type: str, excludes: [from], description: 'latest, or an etcd snapshot that tsplay snapshots lists; with kubeadm, a scheduled backup' }
-    snapshot_token_file: { type: path, exists: true, description: 'the token of the time of the snapshot, if no server has it' }
+    snapshot_token_file: { type: path, exists: true, description: 'the token at the time of the snapshot, if no server has it' }
     from: { type: str, value: HOST, description: 'the server whose data to use, if too few servers remain for a majority' }
     lost: { type: list, value: HOSTS, description: permanently lost servers; all others must be reachable }
     confirm: { type: str, description: 'the name of the cluster, instead of the question' }

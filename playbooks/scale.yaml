@@ -12,7 +12,7 @@
     force: { type: bool, flag: force-drain, description: continue if a drain fails or takes too long }
     discard_settings: { type: bool, description: accept the loss of node settings that tsplay did not write }
     discard_volumes: { type: bool, description: accept the loss of the volumes on the nodes that leave }
-    cluster_skip_unreachable: { type: bool, flag: skip-unreachable, description: continue without the agents that do not answer }
+    cluster_skip_unreachable: { type: bool, flag: skip-unreachable, description: continue without agents that do not respond }
   plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>

@@ -9,7 +9,7 @@
     new_token_file: { type: path, exists: true, description: read the new token from this file (k3s generates one) }
     save_token: { type: path, description: save the new token in this file }
     batch: { type: amount, description: 'how many agents restart at once, such as 3 or 25% (cluster_agents_at_once)' }
-    cluster_skip_unreachable: { type: bool, flag: skip-unreachable, description: continue without the agents that do not answer }
+    cluster_skip_unreachable: { type: bool, flag: skip-unreachable, description: continue without agents that do not respond }
   plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>

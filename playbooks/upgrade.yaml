@@ -2,17 +2,17 @@
 - description: |
     Upgrades every node to another version.
     Set that version in the inventory too.
-    The only setting that it applies is one of the inventory that the version needs.
+    Of the other settings in the inventory, it applies only those that the version needs.
     Servers come first, one at a time, then agents in batches (cluster_agents_at_once). Before the first change, everything is checked, and
     a snapshot is saved. After a failure or an interruption, the same command continues.
   listed: { Change nodes: 20 }
   examples:
     - tsplay upgrade v1.37.1
   options:
-    k3s_version: { type: version, build: k3s1, argument: true, description: the version of k3s (that of the inventory) }
-    kubeadm_version: { type: version, argument: true, description: the version of Kubernetes with kubeadm (that of the inventory) }
+    k3s_version: { type: version, build: k3s1, argument: true, description: the k3s version (as in the inventory) }
+    kubeadm_version: { type: version, argument: true, description: the Kubernetes version with kubeadm (as in the inventory) }
     discard_settings: { type: bool, description: accept the loss of node settings that tsplay did not write }
-    cluster_skip_unreachable: { type: bool, flag: skip-unreachable, description: continue without the agents that do not answer }
+    cluster_skip_unreachable: { type: bool, flag: skip-unreachable, description: continue without agents that do not respond }
   plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - description: |
     Tests pods, services, names and node ports on all nodes.
-    On each node, it also tests logs, exec, volumes, memory limits and the cgroup drivers. It names the nodes with a problem, and
+    On each node, it also tests logs, exec, volumes, memory limits and the cgroup drivers. It lists the nodes with a problem, and
     always deletes its pods.
   listed: { Create and inspect: 15 }
   examples:

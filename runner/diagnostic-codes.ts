@@ -96,15 +96,15 @@ export const diagnosticCodes = {
   },
   'role-copy': {
     meaning:
-      'A role of the project replaces a shipped role, and does not fit the other shipped roles. Usually it is a copy from an earlier release.',
+      'A role of the project replaces a shipped role, and does not fit the other shipped roles. Usually it is a copy from an earlier version.',
     solution:
-      'Copy the shipped role again and repeat your changes, or also copy the playbooks and the other roles of the earlier release. If the role is unrelated, rename it.',
+      'Copy the shipped role again and repeat your changes, or also copy the playbooks and the other roles of the earlier version. If the role is unrelated, rename it.',
     files: {
       'site.yaml': '- hosts: all\n  roles: [container_runtime]\n',
       'roles/k3s_distribution/tasks/runtime.yaml': '- k3s_former_module: {}\n',
     },
     prints:
-      'error: roles/k3s_distribution replaces the shipped role k3s_distribution, and does not work with this release [role-copy]',
+      'error: roles/k3s_distribution replaces the shipped role k3s_distribution, and does not work with this version [role-copy]',
   },
   'missing-handler': {
     meaning: 'A task notifies a handler that the play does not have.',

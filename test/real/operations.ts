@@ -108,7 +108,7 @@ export async function channel(cluster: Cluster): Promise<void> {
   const [old, next] = cluster.releases
   await cluster.refuses(/has no channel unknown/, 'upgrade', 'k3s_channel=unknown')
   cluster.selectRelease(`v1.${Number(old.split('.')[1]) + 2}.0+k3s1`)
-  await cluster.refuses(/would skip a minor release/, 'cluster')
+  await cluster.refuses(/would skip a minor version/, 'cluster')
   cluster.selectRelease(next)
   await cluster.refuses(/Upgrade the servers first/, 'upgrade', `--limit=${cluster.topology.agent}`)
   await scale(cluster)

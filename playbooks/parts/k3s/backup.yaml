@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
-- part: Copies a snapshot and the configuration to the controller.
+- part: Copies a snapshot and the configuration to your machine.
 
 - name: Back up the cluster
   hosts: <%= k3s_server_hosts %>

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
-- part: Lists the snapshots of etcd, and the copies of SQLite.
+- part: Lists the etcd snapshots and the SQLite copies.
 
 - name: Snapshots
   hosts: <%= k3s_server_hosts %>

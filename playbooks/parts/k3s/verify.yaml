@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
-- part: Tests the nodes and the network from a server that answers.
+- part: Tests the nodes and the network from a reachable server.
 
 - name: Test the cluster
   hosts: <%= k3s_server_hosts %>

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
-- part: Joins the hosts that the plan names.
+- part: Joins the hosts that the plan lists.
 
 - name: Join servers, one at a time
   vars: { kube_phase: kubeadm-join-servers }

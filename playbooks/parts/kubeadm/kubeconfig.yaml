@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
-- part: Writes the kubeconfig of the administrator or of a person.
+- part: Writes the kubeconfig of the administrator or of a user.
 
 - name: Add the cluster to the kubeconfig
   hosts: <%= kubeadm_servers %>

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
-- part: Removes the nodes that kube_remove has planned and grouped, and wipes their hosts. A node whose drain fails stays.
+- part: Removes the nodes that kube_remove has planned and grouped, and uninstalls Kubernetes from their hosts. A node whose drain fails stays.
 
 - name: Check the hosts to remove
   hosts: <%= kube_leaving %>

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
-- part: Finds the nodes that left the inventory, and removes those that are down. They would block etcd and the version skew.
+- part: Finds the nodes that you removed from the inventory, and removes those that are down. They would block etcd and the version skew.
 
 - name: Find what left the inventory
   hosts: <%= kube_hosts %>

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
-- part: Removes the working nodes that left the inventory, unless a host has failed.
+- part: Removes the working nodes that you removed from the inventory, unless a host has failed.
 
 - name: Find the hosts of the nodes that leave
   hosts: <%= kube_hosts %>

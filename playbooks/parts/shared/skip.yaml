@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
-- part: Leaves the agents that did not answer the survey out of the later plays, if the user allows it.
+- part: Excludes the agents that did not respond to the survey from later plays, if the user allows it.
 
 - name: Handle the agents that do not answer
   hosts: "<%= kubeSilentHosts(kube_agents, hostvars).length > 0 ? kube_hosts : [] %>"

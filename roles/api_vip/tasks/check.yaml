@@ -16,7 +16,7 @@
 
 - name: Refuse an address that is in use
   fail:
-    msg: api_vip <%= api_vip %> already answers, so another machine or program has it
+    msg: api_vip <%= api_vip %> already responds, so another machine or program uses it
     setting: api_vip
     remedies:
       - Choose a free address

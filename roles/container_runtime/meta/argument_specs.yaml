@@ -7,7 +7,7 @@ argument_specs:
       k3s_snapshotter: { type: str, choices: [overlayfs, fuse-overlayfs, stargz, native, btrfs, zfs], description: 'The snapshotter of the containerd of k3s. stargz starts pods before their images are downloaded.' }
       cluster_pause_image: { type: str, description: 'The sandbox (pause) image, for all runtimes. Set it if hosts can only use your own registry.' }
       k3s_default_runtime: { type: str, description: 'The default runtime of pods in the containerd of k3s, such as nvidia.' }
-      registry_files: { type: list, elements: path, default: [], description: 'CA and client certificates on the controller, to copy to /etc/rancher/k3s/registries.d. registries_config_yaml can use them.' }
+      registry_files: { type: list, elements: path, default: [], description: 'CA and client certificates on your machine, to copy to /etc/rancher/k3s/registries.d. registries_config_yaml can use them.' }
       nvidia_runtime: { type: bool, default: false, description: 'For hosts with a GPU: install the NVIDIA container runtime, and create its RuntimeClass in the cluster.' }
       nvidia_packages: { type: list, elements: str, default: [nvidia-container-toolkit], description: 'Packages to install with nvidia_runtime, if the runtime is missing.' }
       container_runtime_repository:

@@ -3,7 +3,7 @@ argument_specs:
     short_description: Opens the ports that k3s nodes need between each other.
     options:
       manage_firewall: { type: bool, default: true, description: Whether tsplay configures the firewall. }
-      firewall_enable: { type: bool, default: false, description: 'Whether to enable a firewall on hosts without an active one. It admits the port of SSH, and is undone if no new login succeeds.' }
+      firewall_enable: { type: bool, default: false, description: 'Whether to enable a firewall on hosts without an active one. It allows the SSH port, and is undone if no new login succeeds.' }
       firewall_kind: { type: str, choices: [ufw, firewalld, nftables], description: 'The firewall that firewall_enable enables. Default: the installed one, otherwise the default of the distribution.' }
       firewall_confirm_timeout: { type: int, description: 'Seconds after which a host turns a newly enabled firewall off, unless a new login has succeeded. Default: 45, plus 1 for every 4 hosts.' }
       firewall_api_from: { type: list, elements: str, default: [], description: 'Addresses and networks that may use the API, or any.' }

@@ -70,7 +70,7 @@ function notesOf(node: ReadNode): string[] {
       : []),
     ...(actual === null
       ? [
-          'The environment and the files of HOSTS, which could not be read over SSH. Check ansible_host; tsplay apply then names any missing setting.',
+          'The environment and the files of HOSTS, which could not be read over SSH. Check ansible_host; tsplay apply then lists any missing setting.',
         ]
       : []),
     ...(actual?.registries
@@ -147,7 +147,7 @@ export function describeCluster(listed: readonly ReadNode[], queriedHost: string
       ),
       ...(releases.length > 1
         ? [
-            `k3s_version, because the nodes run ${releases.join(' and ')}. Without it, each keeps its release.`,
+            `k3s_version, because the nodes run ${releases.join(' and ')}. Without it, each keeps its version.`,
           ]
         : []),
       ...(effectiveOf(first).settings['egress-selector-mode'] === 'cluster'

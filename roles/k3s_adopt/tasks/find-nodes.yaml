@@ -9,7 +9,7 @@
 - name: Check that the server answers
   assert:
     that: k3s_node_list_result.rc === 0
-    fail_msg: "k3s does not answer on <%= inventory_hostname %>: <%= k3s_node_list_result.stderr_lines.at(-1) ?? '' %>"
+    fail_msg: "the API server is unreachable on <%= inventory_hostname %>: <%= k3s_node_list_result.stderr_lines.at(-1) ?? '' %>"
     remedies:
       - Start it, or name another server
     quiet: true

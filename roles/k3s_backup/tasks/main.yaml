@@ -20,7 +20,7 @@
 - name: Check that a server with a datastore is running
   assert:
     that: k3s_backup_server !== null
-    fail_msg: no server answers, but a snapshot needs a running server
+    fail_msg: no API server is reachable, but a snapshot needs a running server
     remedies: [{ text: Find the cause, command: status }, { text: List the earlier backups, command: backups }]
     quiet: true
 

@@ -47,8 +47,8 @@ export function findReleaseFolder(root: string, files: readonly string[], releas
   if (release === null && availableReleases.length === 1) return folders.get(availableReleases[0]!) ?? root
   if (availableReleases.length === 0)
     throw new ReleaseFilesError(
-      wrongSetting('airgap_dir', `airgap_dir ${root} contains no release of k3s`, {
-        text: `Put the files of a release into it, or into a subdirectory such as ${release ?? 'v1.37.1+k3s1'}, or download them`,
+      wrongSetting('airgap_dir', `airgap_dir ${root} contains no k3s version`, {
+        text: `Put the files of a version into it, or into a subdirectory such as ${release ?? 'v1.37.1+k3s1'}, or download them`,
         command: 'download',
       }),
     )
@@ -57,7 +57,7 @@ export function findReleaseFolder(root: string, files: readonly string[], releas
     throw new ReleaseFilesError(
       wrongSetting(
         'airgap_dir',
-        `airgap_dir ${root} contains several releases`,
+        `airgap_dir ${root} contains several versions`,
         `Set k3s_version to one of ${available}`,
       ),
     )

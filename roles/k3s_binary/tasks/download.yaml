@@ -1,7 +1,7 @@
 - name: Check that a version or channel is set
   assert:
     that: k3s_release !== null
-    fail_msg: set k3s_version or k3s_channel, or airgap_dir with the files of a release
+    fail_msg: set k3s_version or k3s_channel, or airgap_dir with the files of a version
 
 - import_tasks: downloader.yaml
 

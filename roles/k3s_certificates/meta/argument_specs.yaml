@@ -4,7 +4,7 @@ argument_specs:
     options:
       min_days: { type: int, default: 0, description: Fail if a certificate expires within this number of days. }
       all: { type: bool, default: false, context: { distribution: any }, description: 'Show every certificate. By default, the table has the first certificate and the first CA of each host to expire, and all that expire within min_days.' }
-      ca_dir: { type: path, description: 'Directory on the controller with new CAs, with the same file names as in server/tls. The files can also be in its subdirectory tls, where the scripts of k3s create them.' }
+      ca_dir: { type: path, description: 'Directory on your machine with new CAs, with the same file names as in server/tls. The files can also be in its subdirectory tls, where the scripts of k3s create them.' }
       service_account_key: { type: bool, default: false, description: Create a new signing key for service account tokens. Existing tokens of pods stay valid. }
       force: { type: bool, default: false, context: { distribution: any }, description: Install CAs that are not signed by the current root CA. }
       confirm: { type: raw, context: { types: [str], distribution: any }, description: 'The name of the cluster: required if new CAs disconnect all nodes at once.' }

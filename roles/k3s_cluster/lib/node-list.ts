@@ -95,7 +95,7 @@ export function membersProblem(
   if (parseMembers(info).length > 0 || /BadRequest|etcd datastore disabled/.test(info)) return undefined
   // With bind-address set, k3s always forbids this request. The members can then be derived from the nodes.
   if (!hasAgentless && (/forbidden/i.test(info) || !nodes.some(({ etcd }) => etcd))) return undefined
-  return `the members of etcd cannot be read: ${info.trim() || 'no answer'}`
+  return `the etcd members cannot be read: ${info.trim() || 'no response'}`
 }
 
 export const isMemberOf = ({ name, address }: EtcdMember, node: KnownNode): boolean =>

@@ -20,7 +20,7 @@ const args = z.strictObject({
   kubectl,
   without: nodeName
     .optional()
-    .describe('A server that will restart. The task fails unless all other members of etcd work.'),
+    .describe('A server that will restart. The task fails unless all other etcd members work.'),
   agentless: bool
     .default(false)
     .describe('Whether etcd has members without an agent, which the nodes do not show.'),
@@ -102,7 +102,11 @@ async function readCluster(host: ProbeHost, args: Args): Promise<QueryResult> {
   const options = { timeoutMs: (args.timeout * 2 + 30) * 1000 }
   const output = outputText((await host.query(listScript({ ...run, columns: nodeColumns }, options))).stdout)
   if (!output.startsWith('nodes\n'))
-    return { nodes: [], agentless: [], error: output.slice('error\n'.length).trim() || 'k3s does not answer' }
+    return {
+      nodes: [],
+      agentless: [],
+      error: output.slice('error\n'.length).trim() || 'the API server is unreachable',
+    }
   const at = output.lastIndexOf('\nmembers\n')
   const nodes = parseNodes(output.slice(0, at))
   const info = output.slice(at + 9)

@@ -2,9 +2,9 @@ argument_specs:
   main:
     short_description: Variables and task files that all roles of a k3s cluster share.
     options:
-      k3s_version: { type: str, description: 'The release, such as v1.37.1+k3s1. Without it and k3s_channel, nodes keep the release that they have.' }
-      k3s_channel: { type: str, description: 'Without k3s_version: install the newest release of a channel, which is stable, latest or a minor such as v1.37.' }
-      k3s_channel_url: { type: str, default: 'https://update.k3s.io/v1-release/channels', description: 'The URL where the controller looks up channels.' }
+      k3s_version: { type: str, description: 'The k3s version, such as v1.37.1+k3s1. Without it and k3s_channel, nodes keep their current version.' }
+      k3s_channel: { type: str, description: 'Without k3s_version: install the newest version of a channel, which is stable, latest or a minor version such as v1.37.' }
+      k3s_channel_url: { type: str, default: 'https://update.k3s.io/v1-release/channels', description: 'The URL where tsplay looks up channels, from your machine.' }
       token: { type: str, no_log: true, description: "The secret that nodes join with. Without it, the first server generates one." }
       agent_token: { type: str, no_log: true, description: "A separate secret for agents. Without it, they join with the token of the servers. It cannot change later." }
       k3s_join_token_ttl: { type: str, description: 'Create a token for each new agent that expires after this time, such as 1h.' }
@@ -21,7 +21,7 @@ argument_specs:
       k3s_files: { type: dict, default: {}, no_log: true, description: 'Files for k3s settings, such as an audit policy. The keys are file names in /etc/rancher/k3s/files, the values are text, or data that is written as YAML.' }
       k3s_bin_dir: { type: path, default: /usr/local/bin, description: 'The directory of the binary. By default, an installed k3s keeps its own.' }
       k3s_servicelb: { type: bool, description: "For a host: whether ServiceLB uses it. If any host has true or a pool, hosts without a value are not used." }
-      k3s_servicelb_pool: { type: raw, context: { types: [str, list] }, description: 'For a host: its ServiceLB pool, or a list of pools (k3s releases since September 2026). Services select a pool with the label svccontroller.k3s.cattle.io/lbpool.' }
+      k3s_servicelb_pool: { type: raw, context: { types: [str, list] }, description: 'For a host: its ServiceLB pool, or a list of pools (k3s versions since September 2026). Services select a pool with the label svccontroller.k3s.cattle.io/lbpool.' }
       k3s_pod_security:
         type: dict
         context: { place: servers }
@@ -30,18 +30,18 @@ argument_specs:
           enforce: { type: str, default: privileged, choices: [privileged, baseline, restricted], description: Pods that violate it are rejected. }
           audit: { type: str, default: privileged, choices: [privileged, baseline, restricted], description: Pods that violate it are recorded in the audit log. }
           warn: { type: str, default: privileged, choices: [privileged, baseline, restricted], description: Users who create a pod that violates it get a warning. }
-          version: { type: str, default: latest, description: 'The version of the standards: latest, or a minor such as v1.37.' }
+          version: { type: str, default: latest, description: 'The version of the standards: latest, or a minor version such as v1.37.' }
           exempt_namespaces: { type: list, elements: str, default: [kube-system], description: Namespaces that are not checked. }
           exempt_users: { type: list, elements: str, default: [], description: Users that are not checked. }
           exempt_runtime_classes: { type: list, elements: str, default: [], description: Runtime classes that are not checked. }
       k3s_datastore_endpoint: { type: str, no_log: true, context: { place: servers }, description: "The URL of an external database to use instead of etcd (datastore-endpoint of k3s)." }
       k3s_server_role: { type: str, default: all, choices: [all, etcd, control-plane], context: { place: servers }, description: 'For a server: whether it runs etcd, the control plane, or both (all).' }
-      k3s_agentless: { type: bool, default: false, context: { place: servers }, description: 'For a server: do not run pods on it. It is not a node then.' }
+      k3s_agentless: { type: bool, default: false, context: { place: servers }, description: 'For a server: do not run pods on it. It is then not a node.' }
       k3s_disable: { type: list, elements: str, default: [], context: { place: servers }, description: 'Components of k3s that are not installed: traefik, servicelb, coredns, local-storage, metrics-server, runtimes, and from v1.37 gateway-api-crd.' }
       k3s_network_policy: { type: bool, default: true, context: { place: servers }, description: 'Whether k3s enforces network policies.' }
       k3s_cloud_controller: { type: bool, default: true, context: { place: servers }, description: "Whether k3s's own cloud controller runs." }
       k3s_helm_controller: { type: bool, default: true, context: { place: servers }, description: Whether k3s installs charts. }
       k3s_kube_proxy: { type: bool, default: true, description: 'Whether kube-proxy runs. Some network plugins replace it.' }
-      k3s_upgrade_rollback: { type: bool, default: false, description: 'Whether a node returns to its previous release if the new one does not start.' }
+      k3s_upgrade_rollback: { type: bool, default: false, description: 'Whether a node returns to its previous version if the new one does not start.' }
       k3s_upgrade_snapshot: { type: bool, default: true, description: 'Save the data before an upgrade, and refuse the upgrade if that is not possible.' }
-      k3s_upgrade_fetch: { type: path, description: 'Directory on the controller to copy the snapshot and the token to before an upgrade. If it has another token for that host and release, they go into a new subdirectory.' }
+      k3s_upgrade_fetch: { type: path, description: 'Directory on your machine to copy the snapshot and the token to before an upgrade. If it has another token for that host and version, they go into a new subdirectory.' }

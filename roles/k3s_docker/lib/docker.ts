@@ -154,7 +154,7 @@ export async function readHost(host: ProbeHost, cluster: string, limit: number):
   )
   if (code !== 0)
     throw new ModuleFailure(
-      [`Docker does not answer: ${outputText(stderr)}`],
+      [`Docker does not respond: ${outputText(stderr)}`],
       {},
       'install and start Docker. The user must be in the group docker; otherwise add --become',
     )

@@ -40,9 +40,9 @@ export const requestArgument = z.strictObject({
     .refine((count) => [1, 3, 5, 7].includes(count), 'must be 1, 3, 5 or 7')
     .nullish()
     .describe('Number of servers.'),
-  version: matching(/^v\d+\.\d+\.\d+(?:-rc\d+)?[+-]k3s\d+$/, 'must be a release such as v1.37.1+k3s1')
+  version: matching(/^v\d+\.\d+\.\d+(?:-rc\d+)?[+-]k3s\d+$/, 'must be a version such as v1.37.1+k3s1')
     .nullish()
-    .describe('The release of k3s.'),
+    .describe('The k3s version.'),
   image: word.nullish().describe('The image, with a tag unless `version` is set.'),
   address: address.nullish().describe('The address of the Docker host for clients.'),
   default_address: address.default('127.0.0.1').describe('The address of a new cluster without `address`.'),

@@ -55,7 +55,7 @@ export async function bringUp(host: ApplyHost, cluster: string, plan: Plan, limi
 
   const nodes = await readNodes(host, cluster, limit)
   if (nodes === null)
-    throw new ModuleFailure(`the API of ${cluster} has stopped answering: repeat the command`)
+    throw new ModuleFailure(`the API server of ${cluster} has become unreachable: repeat the command`)
   const joining = create.filter(({ name }) => name !== firstServer(cluster))
   const present = wanted.filter((node) => !joining.includes(node)).map(({ name }) => name)
   await deleteNodes(host, cluster, staleNodes(cluster, nodes.keys(), [...present, ...surplus]), limit)

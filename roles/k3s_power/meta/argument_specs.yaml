@@ -1,6 +1,6 @@
 argument_specs:
   main: &main
-    short_description: Stops, starts, restarts and reboots nodes so that etcd keeps its majority.
+    short_description: Stops, starts, restarts and reboots nodes so that etcd keeps quorum.
     options:
       power: { type: str, choices: [stopped, started, restarted, rebooted], description: 'The state of k3s, or of the host. Required.' }
       kill: { type: bool, default: false, description: 'With stopped: also stop the containers, and remove their mounts, network namespaces and interfaces.' }
@@ -11,5 +11,5 @@ argument_specs:
       k3s_ready_timeout: { type: int, default: 300, description: 'Time limit until the node is Ready, in seconds.' }
       cluster_drain_timeout: { type: int, description: 'Time limit for draining a node, in seconds. Default: the timeout of cluster_drain, or 300.' }
       cluster_reboot_timeout: { type: int, default: 600, description: 'Time limit until the host is available again, in seconds.' }
-      k3s_spare_timeout: { type: int, default: 180, description: Seconds to wait until all other members of etcd work. }
+      k3s_spare_timeout: { type: int, default: 180, description: Seconds to wait until all other etcd members are healthy. }
   plan: *main

@@ -42,7 +42,7 @@ function enableProblem(release: Release | null): string {
   if (release !== null && canEnableLater(release))
     return `${reason}. Run ${commandText('secrets-encryption', { enable: true })}, which turns it on in all servers`
   return (
-    `${reason}. ${release ?? 'This release'} cannot turn it on later; v1.33.7+k3s3, v1.34.3+k3s3, v1.35.0+k3s3 and later can. ` +
+    `${reason}. ${release ?? 'This version'} cannot turn it on later; v1.33.7+k3s3, v1.34.3+k3s3, v1.35.0+k3s3 and later can. ` +
     `Remove secrets-encryption from server_config_yaml, upgrade, then run ${commandText('secrets-encryption', { enable: true })}`
   )
 }

@@ -16,7 +16,7 @@ const noAnswer: KnownFailure = {
     'connection refused|connection reset|socket disconnected|socket hang up|unexpected EOF|: EOF|ECONNRESET|i/o timeout|no route to host|deadline exceeded|ECONNREFUSED|EHOSTUNREACH|ETIMEDOUT',
   transient: 'maybe',
   explanation:
-    'no server answers at the address of the cluster: check that a server runs, and that no firewall blocks this host',
+    'no server is reachable at the address of the cluster: check that a server runs, and that no firewall blocks this host',
 }
 
 /** Checked in order; the first match is reported. */
@@ -46,7 +46,7 @@ const knownFailures = (): readonly KnownFailure[] => [
   {
     pattern: 'token CA hash does not match',
     explanation:
-      'the token belongs to another cluster: check the token, and which cluster answers at the address in the message',
+      'the token belongs to another cluster: check the token, and which cluster responds at the address in the message',
   },
   {
     pattern:
@@ -82,12 +82,12 @@ const knownFailures = (): readonly KnownFailure[] => [
   {
     pattern: 'flag provided but not defined|Incorrect Usage|unknown flag',
     explanation:
-      'this k3s release does not support one of its arguments: check extra_server_args, extra_agent_args and the settings in config.yaml',
+      'this k3s version does not support one of its arguments: check extra_server_args, extra_agent_args and the settings in config.yaml',
   },
   {
     pattern: 'unknown flannel backend',
     explanation:
-      'flannel-backend has a value that this k3s release does not support: check server_config_yaml',
+      'flannel-backend has a value that this k3s version does not support: check server_config_yaml',
   },
   {
     pattern: 'unable to create new content in namespace|identity transformer tried to read encrypted data',
@@ -97,7 +97,7 @@ const knownFailures = (): readonly KnownFailure[] => [
   {
     pattern: 'configured to not run on a host using cgroup v1',
     explanation:
-      'this release needs cgroup v2: boot the host with it, or set kubelet-arg: [fail-cgroupv1=false]',
+      'this version needs cgroup v2: boot the host with it, or set kubelet-arg: [fail-cgroupv1=false]',
   },
   {
     pattern: 'address already in use',

@@ -5,7 +5,7 @@
     port: <%= k3s_joined_at[1] %>
     timeout: <%= k3s_endpoint_timeout %>
     msg: >-
-      nothing answers at <%= k3s_joined_at.join(':') %>, where <%= inventory_hostname %> joins the cluster, so its k3s was not started.
+      nothing responds at <%= k3s_joined_at.join(':') %>, where <%= inventory_hostname %> joins the cluster, so its k3s was not started.
       If this is api_endpoint (<%= api_endpoint %>), start the load balancer or the virtual address first, or remove api_endpoint:
       nodes then join through the first server. If this is a server, check that k3s runs there and that no firewall blocks the port
   when: k3s_joined_at !== null && k3s_is_first_start && !ansible_check_mode

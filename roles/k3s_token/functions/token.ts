@@ -68,7 +68,7 @@ export const k3sRotationProblem = pure((input: { k3s_token_test_results?: LoopRe
   const [old, next] = input.k3s_token_test_results?.results ?? []
   const isUnauthorized = (stderr = '') => /not authorized|Unauthorized/.test(stderr)
   if (old?.rc === 0) return 'still accepts the old token'
-  if (!isUnauthorized(old?.stderr)) return 'gave no answer to the old token, which may still be valid'
+  if (!isUnauthorized(old?.stderr)) return 'did not respond to the old token, which may still be valid'
   return isUnauthorized(next?.stderr) ? 'refuses the new token' : null
 })
 

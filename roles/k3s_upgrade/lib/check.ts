@@ -56,7 +56,7 @@ export function checkChange({ node, place, servers, settings, encryption }: Chan
     problems: [
       ...problems,
       ...(from === null && place?.running
-        ? [`k3s runs on ${name}, but its release cannot be read: check k3s --version there`]
+        ? [`k3s runs on ${name}, but its version cannot be read: check k3s --version there`]
         : []),
       ...etcdProblems(node, servers),
       ...notes.problems.map((problem) => `${name}: ${problem}`),

@@ -1,4 +1,4 @@
 argument_specs:
   main:
-    short_description: Checks whether nodes can change to another release or configuration, and upgrades existing nodes.
+    short_description: Checks whether nodes can change to another version or configuration, and upgrades existing nodes.
     options: {}

@@ -5,7 +5,7 @@
     - name: Check that a snapshot can be taken
       assert:
         that: k3s_snapshot_host !== null
-        fail_msg: an upgrade begins with a snapshot, but no server of this run is a running member of etcd. No node was upgraded
+        fail_msg: an upgrade begins with a snapshot, but no server of this run is a running etcd member. No node was upgraded
         remedies:
           - To upgrade without a way back, add <%= tsplayOption('k3s_upgrade_snapshot', false) %>
           - { text: "Otherwise add such a server to --limit, or start the servers", command: start }

@@ -72,7 +72,7 @@ async function compare(
     if (removed.length === 0) return { former, objects }
     throw new ModuleFailure(
       refusal(
-        `k3s would delete ${removed.map(labelOf).join(', ')} unchecked, because its API does not answer`,
+        `k3s would delete ${removed.map(labelOf).join(', ')} unchecked, because its API server is unreachable`,
         `Leave them in ${name} until it does`,
       ),
     )

@@ -13,11 +13,11 @@ argument_specs:
         elements: dict
         description: 'Helm charts. They are installed in this order.'
         options:
-          name: { type: str, required: true, description: Name of the HelmChart in kube-system and of the release. }
+          name: { type: str, required: true, description: Name of the HelmChart in kube-system and of the Helm release. }
           chart: { type: str, description: 'Name of the chart in the repository, the URL of a .tgz file or of an OCI registry (oci://), or a path. Default: name.' }
           repo: { type: str, description: The URL of the repository. }
           version: { type: str, description: 'Version of the chart. Default: the newest.' }
-          namespace: { type: str, default: default, description: Namespace of the release. It is created if it does not exist. }
+          namespace: { type: str, default: default, description: Namespace of the Helm release. It is created if it does not exist. }
           values: { type: raw, description: 'The values, as a mapping or as YAML text.' }
           values_files: { type: list, elements: str, description: 'Files with values. Later files override earlier ones, and values overrides all. Relative paths start in the directory of the inventory.' }
           update_crds: { type: bool, default: false, description: 'Apply the CRDs in crds/ of the chart before an upgrade. Helm never updates them.' }
@@ -32,6 +32,6 @@ argument_specs:
       cluster_addons_wait: { type: bool, default: false, description: 'Wait until changed workloads are ready, and fail if they are not.' }
       cluster_addons_wait_timeout: { type: int, default: 300, description: 'Time limit for each chart, for deletions, and of cluster_addons_wait, in seconds.' }
       k3s_network_policy_log: { type: bool, default: false, description: 'Log packets that network policies reject. ulogd writes them to /var/log/ulog/syslogemu.log on each node.' }
-      k3s_etcdctl_version: { type: str, description: 'The release of etcdctl to install on servers with etcd, such as v3.5.21. Default: it is not installed.' }
+      k3s_etcdctl_version: { type: str, description: 'The etcdctl version to install on servers with etcd, such as v3.5.21. Default: it is not installed.' }
       k3s_etcdctl_mirror: { type: str, default: 'https://github.com/etcd-io/etcd/releases/download', description: 'Base URL of the downloads: <mirror>/<version>/<file>. The files are verified with SHA256SUMS.' }
-      k3s_etcdctl_dir: { type: path, description: 'A directory of the controller with etcd-VERSION-linux-ARCH.tar.gz and SHA256SUMS, instead of the mirror. Relative paths start in the directory of the inventory.' }
+      k3s_etcdctl_dir: { type: path, description: 'A directory on your machine with etcd-VERSION-linux-ARCH.tar.gz and SHA256SUMS, instead of the mirror. Relative paths start in the directory of the inventory.' }

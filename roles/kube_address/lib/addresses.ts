@@ -84,7 +84,7 @@ export function findAddresses(
     return {
       node_ip: isGiven || isImplied ? null : address,
       address: keepsListed(node) ? node.listed : first,
-      shown: node.installed ? null : `${address} on ${cardWith(node, first)?.name ?? 'no card'}`,
+      shown: node.installed ? null : `${address} on ${cardWith(node, first)?.name ?? 'no network interface'}`,
       problem,
     }
   }

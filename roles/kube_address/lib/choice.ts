@@ -62,7 +62,7 @@ function inNetwork(node: AddressNode, current: Text): Choice {
   const own = cards.flatMap((each) => each.networks).join(', ')
   return refused(
     card
-      ? `the card ${card.name} in ${setting} lacks an IP family of the pod network: set cluster_node_ip`
+      ? `the network interface ${card.name} in ${setting} lacks an IP family of the pod network: set cluster_node_ip`
       : `this host has no address in ${setting}, only ${own}`,
   )
 }

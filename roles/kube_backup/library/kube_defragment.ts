@@ -72,7 +72,7 @@ export const kubeDefragment = defineModule({
     if (!status?.hasLeader)
       throw new ModuleFailure(
         refusal(
-          status ? 'etcd has no leader' : `etcd does not answer: ${output.trim().split('\n').at(-1)}`,
+          status ? 'etcd has no leader' : `etcd is unreachable: ${output.trim().split('\n').at(-1)}`,
           findCause,
         ),
       )

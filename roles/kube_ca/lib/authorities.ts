@@ -60,7 +60,9 @@ function checkChain(file: string, chain: readonly X509Certificate[], now: number
   for (const [depth, link] of chain.entries()) {
     const where = `${file}: ${quotedSubject(link)}`
     if (!link.ca)
-      throw new CaFileError(`${where} is no CA: it needs basicConstraints CA:true, and keyUsage keyCertSign`)
+      throw new CaFileError(
+        `${where} is not a CA: it needs basicConstraints CA:true, and keyUsage keyCertSign`,
+      )
     if (Date.parse(link.validTo) < now) throw new CaFileError(`${where} expired on ${link.validTo}`)
     if (Date.parse(link.validFrom) > now)
       throw new CaFileError(`${where} is not valid before ${link.validFrom}`)
@@ -95,7 +97,7 @@ export function readAuthorities(given: Given, layout: Layout, now: number) {
   const certificatesOf = (file: string) => certificatesIn(file, given.get(file)!)
   const [root] = certificatesOf(rootFile)
   if (!isIssuedBy(root, root))
-    throw new CaFileError(`${rootFile} is no root: ${quotedSubject(root)} is not a self-signed CA`)
+    throw new CaFileError(`${rootFile} is not a root CA: ${quotedSubject(root)} is not a self-signed CA`)
   const intermediates = intermediateFiles.filter((file) => given.has(file)).flatMap(certificatesOf)
 
   const authorities = layout.names.map((name): Authority => {

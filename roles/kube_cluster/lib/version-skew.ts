@@ -32,7 +32,7 @@ export function skewProblems(
     problems.push(
       wrongSetting(
         place,
-        `${name} runs ${from} and would skip a minor release on its way to ${to}`,
+        `${name} runs ${from} and would skip a minor version on its way to ${to}`,
         `Upgrade to v1.${minorOf(from) + 1} first`,
       ),
     )
@@ -41,7 +41,7 @@ export function skewProblems(
       problems.push(
         wrongSetting(
           place,
-          `${name} would run ${to} and ${other.name} ${other.to}: servers must not differ by more than one minor release`,
+          `${name} would run ${to} and ${other.name} ${other.to}: servers must not differ by more than one minor version`,
           `Set one ${setting} for all servers`,
         ),
       )
@@ -59,7 +59,7 @@ export function skewProblems(
         problems.push(
           wrongSetting(
             place,
-            `${name} would run ${to}, more than three minor releases older than ${other.to} of server ${other.name}`,
+            `${name} would run ${to}, more than three minor versions older than ${other.to} of server ${other.name}`,
             `Raise ${setting} of that host`,
           ),
         )

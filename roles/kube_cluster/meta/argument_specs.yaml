@@ -9,7 +9,7 @@ argument_specs:
       api_endpoint: { type: str, description: "The address where nodes reach the API: a load balancer, a virtual address or a server. Default is api_vip, or the first server with an API." }
       api_port: { type: int, description: 'The port of api_endpoint. Default: 6443, or 8443 with api_vip.' }
       cluster_context: { type: str, description: 'The name of the cluster, also in kubeconfig. Default: k3s-ansible, or kubernetes with kubeadm.' }
-      cluster_ca_dir: { type: path, context: { place: first server }, description: 'Directory on the controller with your own CAs for a new cluster. Relative paths start in the directory of the inventory.' }
+      cluster_ca_dir: { type: path, context: { place: first server }, description: 'Directory on your machine with your own CAs for a new cluster. Relative paths start in the directory of the inventory.' }
       cluster_timeout_factor: { type: int, choices: [1, 2, 3, 4, 5, 10, 20], default: 1, description: 'For slow hosts: multiplies the time limits of all roles, except those that you set yourself.' }
       cluster_facts_timeout: { type: int, default: 30, description: 'Time limit for gathering the facts of a host, in seconds.' }
       cluster_package_lock_timeout: { type: int, default: 600, description: 'How long to wait for the lock of the package manager, in seconds.' }

@@ -104,7 +104,7 @@ export const otherInstallers: ReadonlyMap<string, Unsupported> = new Map([
     'k3s_use_experimental k3s_use_unsupported_config k3s_install_hard_links k3s_become=true',
     'nothing: tsplay needs no such switch',
   ),
-  ...entries('copy_kubeconfig', 'kubeconfig, the path of a file on the controller'),
+  ...entries('copy_kubeconfig', 'kubeconfig, the path of a file on your machine'),
 ])
 
 /** Whether the name belongs to another installer, so that it is no misspelt name of ours. */

@@ -1,7 +1,7 @@
 argument_specs:
   main:
-    short_description: Adds the cluster to a kubeconfig of the controller.
+    short_description: Adds the cluster to a kubeconfig on your machine.
     options:
-      kubeconfig: { type: path, default: ~/.kube/config, description: 'The kubeconfig on the controller. The cluster is added as the context cluster_context.' }
+      kubeconfig: { type: path, default: ~/.kube/config, description: 'The kubeconfig on your machine. The cluster is added as the context cluster_context.' }
       use_context: { type: bool, default: false, description: 'Make the cluster the current context. In a new file, this is always done.' }
       replace_context: { type: bool, default: false, description: 'Replace the entries named cluster_context, also if they are of another cluster.' }

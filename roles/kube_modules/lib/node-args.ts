@@ -32,7 +32,7 @@ export const drainArgs = z.strictObject({
     .describe('Do not wait for pods that have been terminating for this many seconds.'),
   disable_eviction: bool
     .default(false)
-    .describe('Delete pods instead of evicting them; this ignores disruption budgets.'),
+    .describe('Delete pods instead of evicting them; this ignores PodDisruptionBudgets.'),
 })
 
 export const nodeArgs = z

@@ -17,7 +17,7 @@ const deleteOptions = z.strictObject({
     .describe('Also remove pods with `emptyDir` volumes, whose data is lost.'),
   disable_eviction: bool
     .default(false)
-    .describe('Delete pods instead of evicting them; this ignores disruption budgets.'),
+    .describe('Delete pods instead of evicting them; this ignores PodDisruptionBudgets.'),
   terminate_grace_period: int.optional().describe('Grace period of each pod in seconds, instead of its own.'),
   wait_timeout: seconds
     .optional()

@@ -73,7 +73,7 @@ export function resultOf(
         : null,
     lines: [
       ...(reached.size > 0
-        ? [`Pods on ${reached.size} node${reached.size > 1 ? 's' : ''} answer other nodes.`]
+        ? [`Pods on ${reached.size} node${reached.size > 1 ? 's' : ''} respond to other nodes.`]
         : []),
       ...(skipped.length > 0 ? [`Not checked on ${skipped.join(', ')}: the test pod got no address.`] : []),
       ...(untested.size > 0

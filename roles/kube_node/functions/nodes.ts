@@ -25,7 +25,9 @@ export const kubeMarksPhase = pure((spec: Spec, state: State, hosts: Hosts): Pha
       const { settings, left } = markChanges(nodes.get(state.hosts[host]!.node) ?? null, marks)
       const isUnknown =
         state.answers.length === 0 && (marks.taints !== null || Object.keys(marks.labels).length > 0)
-      const warning = isUnknown ? 'no server answers, so changes of labels and taints are unknown' : undefined
+      const warning = isUnknown
+        ? 'no API server is reachable, so changes of labels and taints are unknown'
+        : undefined
       const advice =
         left.length > 0
           ? `no longer in the inventory: ${left.join(', ')}. To remove that from the nodes, run ${commandText('apply')}`

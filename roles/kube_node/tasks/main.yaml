@@ -4,7 +4,7 @@
 
 - name: Check that a server answers
   fail:
-    msg: "no server answers: <%= Object.values(kube_answer_errors).join('; ') %>"
+    msg: "no API server is reachable: <%= Object.values(kube_answer_errors).join('; ') %>"
     remedies:
       - { text: Find the cause, command: status }
   run_once: true

@@ -31,7 +31,7 @@ export function describeHosts(hosts: Hosts, distribution: Distribution): string[
   const clusters = byCluster(members)
   return [
     ...(clusters.length > 1
-      ? [`these hosts belong to ${clusters.length} different clusters, and all of them are wiped`]
+      ? [`these hosts belong to ${clusters.length} different clusters, and all of them will be reset`]
       : []),
     ...clusters.map(
       (group) =>

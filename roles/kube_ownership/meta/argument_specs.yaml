@@ -1,4 +1,4 @@
 argument_specs:
   main:
-    short_description: Finds out whose installation a host has, before a playbook stops, configures or wipes it.
+    short_description: Finds out which cluster a host belongs to, before a playbook stops, configures or resets it.
     options: {}

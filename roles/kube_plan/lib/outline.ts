@@ -4,7 +4,7 @@ import { machinesOf, nodeChanges } from './machines.js'
 import { objectChanges, objectLosses } from './objects.js'
 import type { Plan } from './plan.js'
 import type { Recorded, Summary } from './summary.js'
-import { nodeList, seriesOf, seriesText, settingText } from './text.js'
+import { nodeList, nodeSettingText, seriesOf, seriesText } from './text.js'
 import type { Turn } from './turns.js'
 
 export interface OutlineSource extends Pick<Plan, 'risks' | 'answers' | 'converges' | 'names'> {
@@ -47,8 +47,7 @@ const settingChanges = ({ settings }: Summary): OutlineChange[] =>
     .filter(({ name, before }) => before !== undefined || !name.startsWith('/'))
     .map((setting) => ({
       action: setting.before === null ? 'create' : setting.after === null ? 'delete' : 'change',
-      // The JSON of a plan keeps the former name.
-      text: settingText(setting.name === 'release' ? { ...setting, name: 'version' } : setting),
+      text: nodeSettingText(setting),
       hosts: [...setting.nodes],
     }))
 

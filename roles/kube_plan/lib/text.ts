@@ -8,6 +8,7 @@ const verbs: Readonly<Record<string, string>> = {
   update: 'update the packages of',
   wait: 'wait for',
   leave: 'remove',
+  wipe: 'uninstall Kubernetes on',
   unknown: 'perhaps restart',
 }
 
@@ -24,12 +25,16 @@ export const nodeList = (nodes: readonly string[], isWhole = false): string =>
 export const settingText = ({ name, before, after }: Setting): string =>
   before === undefined ? `${name} changes` : `${name}: ${before ?? '(not set)'} → ${after ?? '(not set)'}`
 
+/** The JSON of a plan keeps the former name of the version. */
+export const nodeSettingText = (setting: Setting): string =>
+  settingText(setting.name === 'release' ? { ...setting, name: 'version' } : setting)
+
 function settingLines({ settings }: Summary): string[] {
   const byNodes = new Map<string, { title: string; lines: string[] }>()
   for (const setting of settings) {
     const key = setting.nodes.join(' ')
     if (!byNodes.has(key)) byNodes.set(key, { title: `Settings of ${nodeList(setting.nodes)}`, lines: [] })
-    byNodes.get(key)!.lines.push(`  ${settingText(setting)}`)
+    byNodes.get(key)!.lines.push(`  ${nodeSettingText(setting)}`)
   }
   return [...byNodes.values()].flatMap(({ title, lines }) => [title, ...lines])
 }

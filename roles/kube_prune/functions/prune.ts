@@ -68,8 +68,8 @@ export const kubeLastRemoval = pure(
       hosts: hosts.filter(({ name }) => !added.includes(name) || confirmed.includes(name)),
       warnings: lost.map(
         ({ name, login }) =>
-          `the host of ${name} was not found${login ? ` at ${login.address}` : ''}, so it is not wiped. If it exists, it still runs ` +
-          `${distribution}, and joins again. To wipe it, add it to the inventory again, and run ${commandText('reset', {}, login?.host ?? name)}`,
+          `the host of ${name} was not found${login ? ` at ${login.address}` : ''}, so nothing is uninstalled from it. If it exists, it still runs ` +
+          `${distribution}, and joins again. To reset it, add it to the inventory again, and run ${commandText('reset', {}, login?.host ?? name)}`,
       ),
     }
   },

@@ -39,7 +39,8 @@ export const kubeDepartures = defineControl({
     const { problems, warnings, ...found } = planDepartures({ ...request, nodes, surplus })
     if (problems.length > 0) throw new ModuleFailure(problems).concluding('Nothing was changed')
     const isDown = answers.length === 0 && request.hosts.some(({ identity }) => identity?.joined)
-    const unknown = 'no server answers, so no node is removed: repeat the command once the cluster runs'
+    const unknown =
+      'no API server is reachable, so no node is removed: repeat the command once the cluster runs'
     return { fields: { ...found, warnings: isDown ? [unknown] : warnings } }
   },
 })

@@ -1,4 +1,4 @@
 argument_specs:
   main:
-    short_description: Finds the nodes that the inventory no longer wants
+    short_description: Finds the nodes that you removed from the inventory, or that exceed the size of their pool.
     options: {}

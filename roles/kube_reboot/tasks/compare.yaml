@@ -8,7 +8,7 @@
     remedies:
       - "<%= kube_api_host === null ? { text: 'Find the cause', command: 'status' } : { text: 'Join it', command: 'cluster' } %>"
     quiet: true
-  vars: { kube_no_answer: 'no server answers: a reboot could stop the rest of the cluster' }
+  vars: { kube_no_answer: 'no API server is reachable: a reboot could stop the rest of the cluster' }
   any_errors_fatal: true
   when: "!kube_reboots_member"
 

@@ -29,7 +29,7 @@ export function findLeaving(
   if (meant) return ofHost(meant, nodes, hosts)
   const names = nodes.map((each) => each.name)
   const guess = didYouMean(name, [...names, ...hosts.map((each) => each.name)])
-  const known = hostList(names, { noun: 'node' }) || 'not known, since no server answers'
+  const known = hostList(names, { noun: 'node' }) || 'not known, since no API server is reachable'
   return {
     problem: refusal(
       `no node and no host of the inventory is called ${name}; the nodes are ${known}`,
@@ -61,7 +61,7 @@ function ofHost(host: InventoryHost, nodes: readonly ClusterNode[], hosts: reado
     return host.identity?.joined
       ? anotherMachine(host.name, name)
       : {
-          problem: `${host.name} is no node: the node ${name} runs on another host. To remove that node, say node/${name}`,
+          problem: `${host.name} is not a node: the node ${name} runs on another host. To remove that node, say node/${name}`,
         }
   const unlisted = nodes.filter((each) => each.host === null)
   if (!host.identity && unlisted.length > 0)

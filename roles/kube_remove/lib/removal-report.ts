@@ -20,7 +20,7 @@ export function reportRemoval({
   endpoint,
 }: RemovalReport): string[] {
   const list = nodes.map(({ name, ready }) => (ready ? name : `${name} (not Ready)`)).join(', ')
-  const lines = [`nodes now: ${list || 'unknown, since no server answers'}`]
+  const lines = [`nodes now: ${list || 'unknown, since no API server is reachable'}`]
   for (const { name, host, server, addresses } of removed) {
     const reset =
       host === null ? `uninstall ${distribution} on its host` : `run ${commandText('reset', {}, host)}`

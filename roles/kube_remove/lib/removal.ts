@@ -47,7 +47,7 @@ export function planRemoval(request: RemovalRequest): { plan: RemovalPlan } | { 
     )
     return {
       problem: refusal(
-        `none of the remaining servers answers (${remainingServers.map(({ name }) => withReason(name, errors)).join(', ')}), and nodes can only be removed while ` +
+        `none of the remaining API servers is reachable (${remainingServers.map(({ name }) => withReason(name, errors)).join(', ')}), and nodes can only be removed while ` +
           'a majority of the servers works',
         `If they are lost, see ${commandText('restore')}`,
         { text: 'Otherwise start them', command: 'cluster' },

@@ -51,7 +51,7 @@ export const kubeResetRequest = pure(
   ): Request => {
     const changes = hosts.map((host): Change => {
       if (hostvars[host]!.kube_owner?.state === 'unreachable')
-        return { host, action: 'none', advice: `${host} is unreachable, so it is not wiped` }
+        return { host, action: 'none', advice: `${host} is unreachable, so it is not reset` }
       return {
         host,
         action: 'wipe',

@@ -22,7 +22,7 @@ export function joinProblem(request: JoinRequest): Reason | undefined {
   )
   if (join.length > 0 && older.length > 0)
     return refusal(
-      `new nodes would get ${release}, but these nodes have an older release: ${older.map(({ name }) => name).join(', ')}`,
+      `new nodes would get ${release}, but these nodes have an older version: ${older.map(({ name }) => name).join(', ')}`,
       { text: 'Upgrade them first', command: 'upgrade' },
     )
   const added = join.filter((host) => servers.includes(host) && !nodes.some((node) => node.host === host))
@@ -50,7 +50,7 @@ export function joinAddress(
 }
 
 export const silentServers = (servers: readonly string[], errors: Readonly<Record<string, string>>): Reason =>
-  refusal(`none of the servers answers (${servers.map((name) => withReason(name, errors)).join(', ')})`, {
+  refusal(`no API server is reachable (${servers.map((name) => withReason(name, errors)).join(', ')})`, {
     text: 'Create the cluster, or start its servers',
     command: 'cluster',
   })

@@ -97,7 +97,7 @@ export function successorsProblem(
   }
   const silent = successors.filter((host) => skipped.includes(host))
   if (silent.length > 0)
-    return `hosts that do not answer cannot take pods: ${silent.join(', ')}. Start them, or add them to old`
+    return `unreachable hosts cannot take pods: ${silent.join(', ')}. Start them, or add them to old`
   const excluded = [...successors, ...leaving].filter((host) => !inRun.has(host))
   return excluded.length > 0 ? `--limit excludes ${hostList(excluded)}: add the pool to the limit` : undefined
 }

@@ -41,7 +41,7 @@ export function absencesOf(spec: Spec, state: State, request: SkipRequest): Abse
     const name = node?.name ?? host
     const mayBeNode = node !== undefined || isUnknown || doubtful.includes(host)
     const label = name === host ? host : `${name} (${host})`
-    const warning = `${label} does not answer, and is skipped. It misses ${mayBeNode ? (request.misses ?? 'any change of the inventory') : 'its join'}`
+    const warning = `${label} does not respond, and is skipped. It misses ${mayBeNode ? (request.misses ?? 'any change of the inventory') : 'its join'}`
     const skip = {
       text: 'Start the host, or work without it',
       repeat: true,
@@ -68,10 +68,10 @@ export function skipProblems({ nodes }: State, absences: readonly Absence[], req
     ...members.flatMap(({ host, name }) => {
       if (request.lockout) return lockout(request.lockout, name)
       const { pool } = shrunk.find(({ hosts }) => hosts.includes(host)) ?? {}
-      return pool ? needsAgent(`the pool ${pool} cannot shrink while ${name} does not answer`, name) : []
+      return pool ? needsAgent(`the pool ${pool} cannot shrink while ${name} does not respond`, name) : []
     }),
     ...unapproved.map(({ name }) =>
-      refusal(`${name} no longer answers, and the approved plan does not skip it`, {
+      refusal(`${name} no longer responds, and the approved plan does not skip it`, {
         text: 'Repeat the command',
         repeat: true,
       }),
@@ -81,6 +81,6 @@ export function skipProblems({ nodes }: State, absences: readonly Absence[], req
 
 /** The last lines of a run. */
 export const closingLines = (names: readonly string[], misses: Text): string[] => [
-  `Warning: this run has left out ${names.join(', ')}, which did not answer.`,
+  `Warning: this run has left out ${names.join(', ')}, which did not respond.`,
   `Once a host is back, ${misses ? 'repeat the command for it' : `run ${commandText('cluster')}`}.`,
 ]

@@ -11,4 +11,4 @@ export const needsAgent = (cause: string, node: string): Problem =>
   refusal(cause, `Start ${node}, and repeat the command`, removeNode(node))
 
 export const lockout = (change: string, node: string): Problem =>
-  needsAgent(`${node} does not answer, and ${change} would lock it out`, node)
+  needsAgent(`${node} does not respond, and ${change} would lock it out`, node)

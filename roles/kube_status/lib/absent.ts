@@ -36,7 +36,7 @@ export function absentLines({ hosts }: ClusterStatus): Line[] {
       const { name: node, role, spare_pool: pool } = host
       return [
         prose(
-          `${node ?? host.host} does not answer on SSH${stateText(host)}. Start it${node || role === 'agent' ? ', or:' : '.'}`,
+          `${node ?? host.host} does not respond to SSH${stateText(host)}. Start it${node || role === 'agent' ? ', or:' : '.'}`,
         ),
         ...(role === 'agent' ? way('Work without it', skip) : []),
         ...(node ? way('Remove it', { command: 'remove-node', options: { node } }) : []),

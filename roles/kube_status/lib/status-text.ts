@@ -102,7 +102,9 @@ export function statusLines(
   if (!status.answers)
     return [
       prose(
-        options.asked ? 'nodes: no server answers' : 'nodes: unknown, because --limit excludes all servers',
+        options.asked
+          ? 'nodes: no API server is reachable'
+          : 'nodes: unknown, because --limit excludes all servers',
       ),
       ...end,
     ]

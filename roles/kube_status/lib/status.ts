@@ -355,8 +355,8 @@ function describeApiOutage(hosts: readonly ReturnType<typeof hostOf>[], distribu
   const areStopped =
     states.length > 0 && states.every((state) => state !== 'active' && state !== 'activating')
   return areStopped
-    ? `no server answers, because ${distribution} is stopped: ${distribution === 'k3s' ? `run ${commandText('start')}` : 'start the kubelets'}`
-    : 'no server answers'
+    ? `no API server is reachable, because ${distribution} is stopped: ${distribution === 'k3s' ? `run ${commandText('start')}` : 'start the kubelets'}`
+    : 'no API server is reachable'
 }
 
 export type ClusterStatus = ReturnType<typeof statusOf>

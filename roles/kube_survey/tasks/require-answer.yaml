@@ -4,7 +4,7 @@
 - name: Check that a server answers
   assert:
     that: kube_answering.length > 0
-    fail_msg: no server answers<%= vars.kube_answer_needed ?? '' %>
+    fail_msg: no API server is reachable<%= vars.kube_answer_needed ?? '' %>
     remedies:
       - { text: Find the cause, command: status }
     quiet: true

@@ -1,4 +1,4 @@
 argument_specs:
   main:
-    short_description: Tells what an upgrade of k3s does to Traefik, and configures Traefik before its first installation.
+    short_description: Reports how a k3s upgrade affects Traefik, and configures Traefik before its first installation.
     options: {}

@@ -41,10 +41,10 @@ const sigkillExitCode = 128 + 9
 const nodeCheckers: Readonly<Record<NodeCheck, (evidence: Evidence) => string | false>> = {
   logs: ({ node, answer }) =>
     answer.text !== node &&
-    `kubectl logs fails for pods on ${node} (${answer.text || 'the log is empty'}): check /var/log/pods there, and the connection from the API to its kubelet`,
+    `kubectl logs fails for pods on ${node} (${answer.text || 'the log is empty'}): check /var/log/pods there, and the connection from the API server to its kubelet`,
   exec: ({ node, answer }) =>
     answer.text !== node &&
-    `kubectl exec fails for pods on ${node} (${answer.text || 'no answer'}): check its container runtime, and the connection from the API to its kubelet`,
+    `kubectl exec fails for pods on ${node} (${answer.text || 'no response'}): check its container runtime, and the connection from the API server to its kubelet`,
   volume: ({ node, pod }) =>
     exitCode(pod) !== 0 && `pods on ${node} cannot use volumes (${outcome(pod)}): see the log of its kubelet`,
   memory({ node, pod }) {
@@ -58,7 +58,7 @@ const nodeCheckers: Readonly<Record<NodeCheck, (evidence: Evidence) => string | 
     if (runtime === '')
       return `the container runtime on ${node} does not report its cgroup driver: check that it runs`
     if (!answer.ok)
-      return `the kubelet on ${node} does not report its cgroup driver (${answer.text || 'no answer'})`
+      return `the kubelet on ${node} does not report its cgroup driver (${answer.text || 'no response'})`
     return (
       answer.text !== runtime &&
       `the kubelet on ${node} uses the cgroup driver ${answer.text}, but the runtime uses ${runtime}: run ${commandText('cluster')}`

@@ -11,7 +11,7 @@ export const kubeVolumeLoss = pure(
 
 /** Names the volumes that a backup leaves out. `volumes` is undefined if they could not be read. */
 export const kubeBackupOmissions = pure(({ volumes }: { volumes?: readonly Volume[] }): string => {
-  const text = 'the backup has no data of volumes'
+  const text = 'the backup has no volume data'
   if (volumes === undefined) return `${text}, and they could not be listed`
   return volumes.length === 0
     ? `${text}; the cluster has none`
@@ -30,8 +30,8 @@ export const kubeStrandedClaims = pure(
       .map(({ claim, nodes }) => {
         const [namespace, name] = claim!.split('/')
         return (
-          `the volume of the claim ${claim} is on ${nodes.join(' and ')}, which left the cluster, so its pod stays Pending. ` +
-          `For an empty volume, run kubectl -n ${namespace} delete pvc ${name}, and create the claim again`
+          `the volume of the PVC ${claim} is on ${nodes.join(' and ')}, which left the cluster, so its pod stays Pending. ` +
+          `For an empty volume, run kubectl -n ${namespace} delete pvc ${name}, and create the PVC again`
         )
       }),
 )

@@ -27,7 +27,7 @@ export const lostVolumes = (volumes: readonly Volume[], leaving: readonly string
 /** Names a volume by its claim, with its nodes: `shop/orders on agent-1`. */
 export function describeVolume({ name, claim, released, kind, nodes }: Volume): string {
   const notes = [...(released ? ['released'] : []), ...(kind === 'longhorn' ? ['Longhorn'] : [])]
-  const label = claim ?? `${name} (no claim)`
+  const label = claim ?? `${name} (no PVC)`
   const place = nodes.length > 0 && kind !== 'zone' ? ` on ${nodes.join(' and ')}` : ''
   return label + (notes.length > 0 ? ` (${notes.join(', ')})` : '') + place
 }

@@ -2,7 +2,7 @@
 - name: Check that a server answers
   assert:
     that: kube_answering.length > 0
-    fail_msg: tsplay has not configured this node, and can read its settings only while a server answers. Nothing was changed
+    fail_msg: tsplay has not configured this node, and can read its settings only while an API server is reachable. Nothing was changed
     remedies:
       - { text: Find the cause, command: status }
     quiet: true

@@ -6,7 +6,7 @@
   assert:
     that: kubeadm_calendar.stdout === ''
     setting: kubeadm_backup_schedule
-    fail_msg: "kubeadm_backup_schedule is no calendar event of systemd, such as daily: <%= kubeadm_calendar.stdout %>"
+    fail_msg: "kubeadm_backup_schedule is not a systemd calendar event, such as daily: <%= kubeadm_calendar.stdout %>"
     quiet: true
 
 - name: Record the timer

@@ -41,7 +41,7 @@ function clusterProblems({ hosts, servers, mode }: PlanRequest, plan: Plan): Rea
     ...(needsApi && plan.answer === null
       ? [
           refusal(
-            'no server of the cluster answers, so no host can join or be upgraded',
+            'no API server is reachable, so no host can join or be upgraded',
             `${commandText('cluster')} with --limit for the existing servers repairs their settings`,
             { text: 'Find the cause', command: 'status' },
           ),
@@ -110,7 +110,7 @@ function driftProblems(host: PlannedHost, { force }: PlanRequest, plan: Plan): R
   if (isUpgraded && differs(host, 'control_plane', 'cluster'))
     return [
       refusal(
-        `${host.host}: the release and the settings would change together`,
+        `${host.host}: the version and the settings would change together`,
         {
           text: 'Apply the settings first',
           command: 'cluster',
@@ -160,7 +160,7 @@ function serverProblems({ hosts }: PlanRequest): string[] {
     )
     .map(
       ({ host }) =>
-        `${host} and ${first!.host} have different settings of the cluster or releases: set them for all servers`,
+        `${host} and ${first!.host} have different cluster settings or versions: set them for all servers`,
     )
 }
 
@@ -191,7 +191,7 @@ export function etcdProblem(members: readonly Member[], images: readonly string[
     if (missed)
       return (
         `etcd ${next} needs ${missed.from} or later before it, but ${name} runs ${version}: ${missed.risk}. ` +
-        `Set etcd.local.imageTag of kubeadm_cluster_config to ${missed.from}-0, and run ${commandText('cluster')} with the present release. Upgrade then, and remove the tag afterwards`
+        `Set etcd.local.imageTag of kubeadm_cluster_config to ${missed.from}-0, and run ${commandText('cluster')} with the current version. Upgrade then, and remove the tag afterwards`
       )
   }
   return null

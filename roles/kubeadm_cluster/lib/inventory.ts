@@ -57,9 +57,9 @@ const isPatch = ({ target, type = 'strategic', patch }: Patch): boolean =>
   targets.includes(target) && ['strategic', 'merge', 'json'].includes(type) && patch !== undefined
 
 function releaseProblem(release: Text): string | false {
-  if (release === null) return 'kubeadm_version is not set: set it to a release such as v1.37.1'
+  if (release === null) return 'kubeadm_version is not set: set it to a version such as v1.37.1'
   if (!/^v1\.\d+\.\d+(-(alpha|beta|rc)\.\d+)?$/.test(release))
-    return `kubeadm_version ${release} is not a release of Kubernetes; a valid name is v1.37.1`
+    return `kubeadm_version ${release} is not a Kubernetes version, such as v1.37.1`
   return minorOf(release) < 32 && `kubeadm_version ${release} is too old: use v1.32 or later`
 }
 
@@ -106,7 +106,7 @@ export function inventoryProblems(host: HostVariables): Reason[] {
       !host.kube_has_own_cas &&
       wrongSetting(
         'kubeadm_external_ca',
-        'kubeadm_external_ca needs the CAs on the controller: set cluster_ca_dir',
+        'kubeadm_external_ca needs the CAs on your machine: set cluster_ca_dir',
       ),
     host.kubeadm_has_external_ca === true &&
       (host.kubeadm_kubelet_config.serverTLSBootstrap === true ||

@@ -102,7 +102,7 @@ export async function readMembers(
   if (raw.length === 0)
     return {
       members: [],
-      error: `etcd does not answer: ${output.split('\n')[0]}`,
+      error: `etcd is unreachable: ${output.split('\n')[0]}`,
       stopped: /^stopped$/m.test(output),
     }
   const urls = raw.flatMap(({ clientURLs }) => clientURLs?.[0] ?? []).join(' ')
@@ -134,5 +134,5 @@ export function spareProblem({ members, error }: MemberList, host: Identity): st
   const down = members.filter((member) => !isMemberOf(member, host) && !votes(member))
   if (down.length === 0) return undefined
   const names = down.map(({ name, address }) => name || address).join(', ')
-  return `the member of etcd on ${names} does not work. Repair it, or remove it with ${commandText('remove-node')}`
+  return `the etcd member on ${names} does not work. Repair it, or remove it with ${commandText('remove-node')}`
 }

@@ -27,7 +27,7 @@ export function obsoleteSettings(release: Release, cluster: ClusterConfig, kubel
       (name) => hasEtcd37 && name.startsWith('experimental-'),
     ),
   }
-  const advice = `Before an upgrade, apply that with ${commandText('cluster')} and the present release`
+  const advice = `Before an upgrade, apply that with ${commandText('cluster')} and the current version`
   const problems = Object.entries(rejected)
     .filter(([, flags]) => flags.length > 0)
     .map(

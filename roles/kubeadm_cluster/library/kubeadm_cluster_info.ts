@@ -42,7 +42,7 @@ export const kubeadmClusterInfo = defineModule({
       }),
     )
     const [head = 'error', ...lines] = outputLines(stdout)
-    if (head === 'error') return errorResult(lines.join(' ') || 'the API does not answer')
+    if (head === 'error') return errorResult(lines.join(' ') || 'the API server is unreachable')
     const { members, error } = args.etcd
       ? await readMembers(host, args.timeout, kubectlLine(args.kubectl))
       : { members: [], error: null }

@@ -3,6 +3,6 @@
     that: "!facts.kubeadm.foreign"
     fail_msg: tsplay has not configured this node. Nothing was changed
     remedies:
-      - { text: "Adopt it first, while a server answers", command: cluster }
+      - { text: "Adopt it first, while an API server is reachable", command: cluster }
     quiet: true
   any_errors_fatal: true

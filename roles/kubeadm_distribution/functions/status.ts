@@ -59,7 +59,7 @@ export const kubeadmStatusMembers = pure(
         ...input.ansible_play_hosts.flatMap((host) =>
           (input.hostvars[host]!.facts.kubeadm.conflicts ?? []).map((text) => `${host}: ${text}`),
         ),
-        ...agentless.map(({ address }) => `the member of etcd at ${address} has no node`),
+        ...agentless.map(({ address }) => `the etcd member at ${address} has no node`),
       ],
     }
   },

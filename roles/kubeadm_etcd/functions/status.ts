@@ -25,9 +25,9 @@ export const kubeadmEtcdStatus = pure(
       const days = end ? Math.floor((end / 1000 - now) / 86_400) : minDays
       return [
         !hasMember({ look }) || (members.length > 0 && !member)
-          ? `is no member of etcd: run ${commandText('cluster')}`
+          ? `is not an etcd member: run ${commandText('cluster')}`
           : (!look.has.includes('service') || member?.healthy === false) &&
-            `its member of etcd does not work: run ${commandText('cluster')}`,
+            `its etcd member does not work: run ${commandText('cluster')}`,
         days < minDays &&
           `the certificate of etcd ${days < 0 ? 'has expired' : `expires in ${days} days`}: run ${commandText('certificates', { rotate: true })}`,
       ].flatMap((problem) => (problem ? `${host}: ${problem}` : []))
@@ -36,7 +36,7 @@ export const kubeadmEtcdStatus = pure(
     const problems = [
       ...(members.length === 0 ? ['etcd has no quorum'] : []),
       ...ofHosts,
-      ...unlisted.map((member) => `the member of etcd ${labelOf(member)} is not in the inventory`),
+      ...unlisted.map((member) => `the etcd member ${labelOf(member)} is not in the inventory`),
       ...alarms.map(
         (alarm) =>
           `etcd has the alarm ${alarm}${alarm === 'NOSPACE' ? `: run ${commandText('backup', { defragment: true })}` : ''}`,

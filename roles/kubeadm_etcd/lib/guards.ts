@@ -81,7 +81,7 @@ function dataProblems({ hosts, servers }: EtcdRequest, { steps }: EtcdPlan): str
   const working = leaving.filter(({ healthy }) => healthy)
   const staying = answer.members.filter((member) => !leaving.includes(member))
   if (leaving.length > 0 && !staying.some(({ healthy }) => healthy))
-    return ['no working member of etcd would stay: keep one in the group']
+    return ['no working etcd member would remain: keep one in the group']
   if (working.length > 1)
     return [
       `only one working member can leave etcd in a run, not ${working.map(labelOf).join(', ')}: keep the others in the group until then`,
@@ -103,7 +103,7 @@ function releaseProblems(hosts: readonly EtcdHost[], keepsData: boolean): Reason
     return [
       wrongSetting(
         { setting: 'kubeadm_etcd_version', host: hosts[0]!.host },
-        `kubeadm_etcd_version ${wanted[0]} is not a release from v3.5.0 on`,
+        `kubeadm_etcd_version ${wanted[0]} is not a version from v3.5.0 on`,
       ),
     ]
   return (keepsData ? hosts.filter(hasMember) : []).flatMap(({ host, look }) => {

@@ -1,4 +1,4 @@
 argument_specs:
   main:
-    short_description: Signs the certificates of a kubeadm node on the controller. Its setting kubeadm_external_ca belongs to kubeadm_cluster.
+    short_description: Signs the certificates of a kubeadm node on your machine. Its setting kubeadm_external_ca belongs to kubeadm_cluster.
     options: {}

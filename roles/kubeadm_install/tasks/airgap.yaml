@@ -11,4 +11,4 @@
   register: kubeadm_own_images
 
 - name: List the images of Kubernetes
-  set_summary: { title: Images of Kubernetes to mirror, lines: <%= kubeadm_own_images.stdout_lines %> }
+  set_summary: { title: Kubernetes images to mirror, lines: <%= kubeadm_own_images.stdout_lines %> }

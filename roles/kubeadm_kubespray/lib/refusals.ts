@@ -35,7 +35,7 @@ export function refusals(read: Read): string[] {
   const plugin = read('kube_network_plugin', 'calico')
   return [
     !(read('kube_version', undefined) ?? read('kubeadm_version', undefined)) &&
-      'kube_version is not set: set it to a release such as 1.37.1',
+      'kube_version is not set: set it to a version such as 1.37.1',
     !(plugin in networks) &&
       `kube_network_plugin ${plugin} is not supported: set it to cni, and install ${plugin} with cluster_charts or cluster_manifests`,
     isOn(read<Settings>('kubeadm_patches', {}).enabled) &&

@@ -58,7 +58,7 @@ export const kubeadmRestoreProblems = pure(
         'the backup has another CA, and not its key: create the cluster with the cluster_ca_dir of the backup',
       isServer &&
         etcdDir !== wanted.etcd_dir &&
-        `the data of etcd is in ${etcdDir}: set etcd.local.dataDir to that`,
+        `the etcd data is in ${etcdDir}: set etcd.local.dataDir to that`,
       ...(isServer ? conflicts : []),
       needsConfirmation &&
         input.confirm !== input.cluster_context &&

@@ -42,7 +42,7 @@ export const nodeConformanceCheckModule = defineControl({
       ),
     },
     says: /\/node-test(?:-\w+)?:0\.2$/.test(image)
-      ? `${image} is from 2016, and fails on current hosts. Build an image of your release, and set conformance_image`
+      ? `${image} is from 2016, and fails on current hosts. Build an image for your Kubernetes version, and set conformance_image`
       : undefined,
   }),
 })

@@ -40,7 +40,7 @@ export const findingWarnings = (lines: readonly string[]): readonly string[] =>
     .filter(([kind]) => kind === 'tunnel')
     .map(
       ([, address, port]) =>
-        `reach: ${address} does not answer on port ${port}, which carries the traffic of pods: check firewalls outside the hosts`,
+        `reach: ${address} does not respond on port ${port}, which carries the traffic of pods: check firewalls outside the hosts`,
     )
 
 /** Names the programs that may keep k3s from starting. These are only warnings, because a name is no proof of a conflict. */
@@ -64,7 +64,7 @@ function problemOf(
         ? undefined
         : `ports: ${distribution} needs port ${first}, but ${second || 'another program'} uses it`
     case 'silent':
-      return `reach: ${first} does not answer on port ${second}: check firewalls and routes`
+      return `reach: ${first} does not respond on port ${second}: check firewalls and routes`
     case 'unreachable':
       return `reach: there is no route to ${first} port ${second}`
     case 'refused':

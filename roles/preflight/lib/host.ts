@@ -142,7 +142,7 @@ export function systemProblems(
       : [`system: the init is ${init}, but ${distribution} needs systemd or OpenRC`]),
     ...(['amd64', 'arm64', 'arm', 's390x'].includes(arch)
       ? []
-      : [`system: ${distribution} has no release for ${facts.machine}`]),
+      : [`system: ${distribution} has no binaries for ${facts.machine}`]),
     // node_prep enables memory accounting on a Raspberry Pi.
     ...requiredControllers(cgroup.version)
       .filter((name) => !cgroup.controllers.includes(name))

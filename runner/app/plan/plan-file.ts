@@ -35,7 +35,7 @@ export function readPlan(path: string): SavedPlan {
   if (Number(content?.tsplay_plan) > planFormat)
     throw usage(`--plan: ${path} is from a newer tsplay`, 'upgrade tsplay, or save the plan again')
   const { data } = savedPlan.safeParse(content)
-  if (!data) throw usage(`--plan: ${path} is no saved plan, or is damaged`, advice)
+  if (!data) throw usage(`--plan: ${path} is not a saved plan, or is damaged`, advice)
   return data
 }
 

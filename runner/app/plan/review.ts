@@ -64,7 +64,7 @@ function checkTarget(path: string): void {
     throw usage(`the plan cannot be saved: there is no directory ${dirname(path)}`, 'create it first')
   if (existsSync(path) && !statSync(path).isFile())
     throw usage(
-      `the plan cannot be saved: ${path} is no regular file`,
+      `the plan cannot be saved: ${path} is not a regular file`,
       'name a file; --markdown - prints the plan',
     )
 }

@@ -62,7 +62,7 @@ export async function followJob(options: FollowOptions, shards: readonly number[
       listener.warn(`the pods cannot be listed: ${error.message}`)
       if (performance.now() - lastResponseAt > startTimeoutMs)
         for (const follower of activeFollowers)
-          follower.lose('may still run, but the cluster does not answer')
+          follower.lose('may still run, but the API server is unreachable')
     }
     await Promise.race([sleep(pollMs), Promise.all(activeFollowers.map(({ ended }) => ended))])
     activeFollowers = activeFollowers.filter(({ isOver }) => !isOver)

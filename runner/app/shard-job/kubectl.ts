@@ -64,7 +64,7 @@ function start(
     child.on('error', ({ code, message }: NodeJS.ErrnoException) => {
       const messagesByCode = {
         ENOENT: 'kubectl is not in PATH',
-        ABORT_ERR: 'kubectl got no answer from the API in time',
+        ABORT_ERR: 'kubectl got no response from the API server in time',
       }
       reject(new KubectlError(messagesByCode[code as keyof typeof messagesByCode] ?? message))
     })

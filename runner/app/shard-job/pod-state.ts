@@ -93,7 +93,7 @@ export function stateOf({ metadata, status = {} }: Pod): PodState {
   if (falseCondition('Ready') && !falseCondition('ContainersReady'))
     return {
       kind: 'silent',
-      text: 'is on a node that does not answer, and may still run',
+      text: 'is on an unreachable node, and may still run',
       timeoutMs: 60_000,
     }
   return { kind: 'running', text: 'runs', timeoutMs: Number.POSITIVE_INFINITY }

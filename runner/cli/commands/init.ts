@@ -172,7 +172,7 @@ async function releaseLines(
   if (!['k3s', 'kubeadm'].includes(distribution))
     throw usage(`--distribution must be k3s or kubeadm, not '${distribution}'`)
   if ((distribution === 'k3s' ? kubeadmVersion : k3sVersion) !== undefined)
-    throw usage(`a cluster of ${distribution} takes its release from --${distribution}-version`)
+    throw usage(`a ${distribution} cluster takes its version from --${distribution}-version`)
   if (distribution === 'k3s')
     return [
       k3sVersion === undefined
@@ -181,7 +181,7 @@ async function releaseLines(
     ]
   const release = (kubeadmVersion ?? (await askRelease().catch(() => ''))).trim()
   if (!/^v?1\.\d+\.\d+\S*$/.test(release))
-    throw usage('kubeadm needs a release of Kubernetes', 'add --kubeadm-version v1.37.1')
+    throw usage('kubeadm needs a Kubernetes version', 'add --kubeadm-version v1.37.1')
   return [kubeadm, `kubeadm_version: ${JSON.stringify(release.replace(/^v?/, 'v'))}`]
 }
 

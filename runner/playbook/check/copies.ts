@@ -54,6 +54,6 @@ export function diagnoseOutdatedCopies(reader: Reader): Diagnostic[] {
 
 const refusalOf = ({ path, original }: Copy): Diagnostic => ({
   code: 'role-copy',
-  message: `${path} replaces the shipped role ${original}, and does not work with this release`,
-  hint: `if it is a copy from an earlier release, move it away, copy ${original} again, and repeat your changes`,
+  message: `${path} replaces the shipped role ${original}, and does not work with this version`,
+  hint: `if it is a copy from an earlier version, move it away, copy ${original} again, and repeat your changes`,
 })

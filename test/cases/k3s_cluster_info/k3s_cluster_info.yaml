@@ -16,4 +16,4 @@
     result: { answered: true, error: null }
 - name: reports an unresponsive server
   args: { kubectl: "false" }
-  expect: { change: none, runs: [1, 1], result: { answered: false, error: k3s does not answer } }
+  expect: { change: none, runs: [1, 1], result: { answered: false, error: the API server is unreachable } }

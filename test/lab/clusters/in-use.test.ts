@@ -228,12 +228,12 @@ describe('a node with a volume', () => {
       spec: { volumeName: 'media', nodeID, healthyAt: '2026-01-01T00:00:00Z', failedAt },
     })
     await apply(replica('red', ''), replica('white', '2026-01-02T00:00:00Z'))
-    expect(await refusal('remove-node', 'node=red')).toContain('media (no claim) (Longhorn) on red')
+    expect(await refusal('remove-node', 'node=red')).toContain('media (no PVC) (Longhorn) on red')
   })
 
   it('is named by a backup', async () => {
     const { output } = await succeed('backup', 'sqlite=stop', `backup_dir=${lab.dir}/in-use-backups`)
-    expect(output).toMatch(/no data of volumes.*shop\/orders on blue/)
+    expect(output).toMatch(/no volume data.*shop\/orders on blue/)
   })
 
   it('leaves with discard_volumes, and the plan names the loss', async () => {
@@ -259,7 +259,7 @@ describe('reset.yaml', () => {
     writeFileSync(join(lab.dir, 'in-use-facts.json'), JSON.stringify(settings))
     const { output } = await run('reset', `@${lab.dir}/in-use-facts.json`, '--template-extra-vars', '--check')
     writeAliases()
-    expect(output).toMatch(/unreachable: control.*could not be read.*wipe worker1/s)
+    expect(output).toMatch(/unreachable: control.*could not be read.*uninstall Kubernetes on worker1/s)
   })
 
   it('shows the cluster, its hosts and its volumes before it asks, and keeps links to a data disk', async () => {

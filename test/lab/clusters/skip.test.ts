@@ -77,7 +77,7 @@ it('adds a node, upgrades and prunes objects without the agent', async () => {
   const played = await skipping('apply', '--yes')
   expect(failures(played)).toBe('')
   expect(summaryOf(played)).toMatch(
-    /agent-1 \(old\) does not answer.*misses v1.*blocks agent-2.*has left out agent-1/s,
+    /agent-1 \(old\) does not respond.*misses v1.*blocks agent-2.*has left out agent-1/s,
   )
   expect(await nodes()).toBe(`agent-1 NotReady ${first}\nagent-2 Ready ${next}\nserver-1 Ready ${next}`)
   expect(await sh('server-1', 'k3s kubectl get configmaps')).not.toContain('shop')

@@ -49,7 +49,7 @@ describe.each(shellNames)('under %s', (shell) => {
 
   test('kubeadm_quorum fails if etcd does not respond, but tolerates a stopped local member', async () => {
     const node = { name: 'server-1', addresses: [] }
-    await expect(runOn(host, 'kubeadm_quorum', node, true)).rejects.toThrow(/etcd does not answer/)
+    await expect(runOn(host, 'kubeadm_quorum', node, true)).rejects.toThrow(/etcd is unreachable/)
     await runOn(host, 'kubeadm_quorum', { ...node, local: true }, true)
   })
 
@@ -84,7 +84,7 @@ describe.each(shellNames)('under %s', (shell) => {
     const nodes = [true, false].map((server) => ({ name: `server-${server}`, addresses: [], server }))
     const { fields } = await runOn(host, 'kubeadm_leave', { nodes, kubectl: 'false', timeout: 1 }, true)
     expect(fields.stdout_lines).toEqual([
-      expect.stringMatching(/^kept .*etcd does not answer/),
+      expect.stringMatching(/^kept .*etcd is unreachable/),
       expect.stringMatching(/^kept /),
     ])
   })

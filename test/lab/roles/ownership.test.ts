@@ -217,7 +217,7 @@ describe('with k3s', () => {
 
   it('reset.yaml refuses a node of a cluster without a server in the inventory', async () => {
     const run = await play(inventoryOf(['server-1'], ['agent-1']), 'reset', '-e', 'confirm=yes')
-    expect(failures(run)).toContain('agent-1: a node of another cluster answers at this address')
+    expect(failures(run)).toContain('agent-1: a node of another cluster responds at this address')
     expectNoChanges(run)
   })
 

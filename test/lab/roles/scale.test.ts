@@ -133,7 +133,7 @@ describe('a new host that conflicts with the cluster', () => {
     )
     expect(message).toContain('the token in the inventory is not the token of the cluster')
     expect(message).toMatch(
-      /agent-2 would run v1\.28\.9\+k3s1, more than three minor releases older than v1\.\S+ of server server-1/,
+      /agent-2 would run v1\.28\.9\+k3s1, more than three minor versions older than v1\.\S+ of server server-1/,
     )
     expect(message).not.toContain('mistyped')
   })

@@ -149,8 +149,8 @@ describe('validation before an upgrade', () => {
     const message = await expectRefusal(invalidInventory(kubelet))
     rmSync(releases, { recursive: true })
     for (const expectedText of [
-      'server-1 runs v1.33.10+k3s1 and would skip a minor release on its way to v1.35.0+k3s1. Upgrade to v1.34 first',
-      'server-2 would run v1.33.10+k3s1 and server-1 v1.35.0+k3s1: servers must not differ by more than one minor release',
+      'server-1 runs v1.33.10+k3s1 and would skip a minor version on its way to v1.35.0+k3s1. Upgrade to v1.34 first',
+      'server-2 would run v1.33.10+k3s1 and server-1 v1.35.0+k3s1: servers must not differ by more than one minor version',
       'agent-1 would run v1.34.2+k3s1, newer than v1.33.10+k3s1 of server server-2. Upgrade the servers first',
       'server-3 runs v1.33.10+k3s1 and cannot go back to v1.33.5+k3s1',
       'server-3 and server-1 have different values of disable-network-policy',

@@ -6,7 +6,7 @@ import { failures, play } from './play.js'
 
 // `npm run test:machines` runs these playbooks with Docker and the real k3s.
 it.each([
-  ['docker', 'k3s_version=v1.34.2+k3s1', /Docker does not answer: .*docker: not found/],
+  ['docker', 'k3s_version=v1.34.2+k3s1', /Docker does not respond: .*docker: not found/],
   ['conformance', 'conformance_image=localhost/node-test', /the test needs a running Docker, crictl/],
 ])('%s.yaml refuses a host without Docker, and writes nothing', async (playbook, setting, message) => {
   const lab = openLab(ourLabDir())

@@ -157,7 +157,7 @@ describe('a cluster with dedicated server roles', () => {
     await sh('agent-1', 'iptables -D OUTPUT -p tcp --dport 6443 -j REJECT')
     expect(stuck.code).toBe(2)
     expect(failures(stuck)).toMatch(
-      /could not start k3s-agent.service in 8 s[\s\S]*likely: no server answers/,
+      /could not start k3s-agent.service in 8 s[\s\S]*likely: no server is reachable/,
     )
     expectSuccess(await play(inventoryOf({}, agent), 'cluster', '--limit', 'agent-1'))
   })

@@ -121,7 +121,7 @@ WantedBy=multi-user.target
 })
 
 describe('a join that cannot succeed fails fast', () => {
-  it('when nothing answers at api_endpoint', async () => {
+  it('when nothing responds at api_endpoint', async () => {
     const unusedAddress = `${k3s.address('server-1').replace(/\d+$/, '')}250`
     const inventory = inventoryOf(
       { agents: ['agent-1', 'server-2'] },
@@ -129,7 +129,7 @@ describe('a join that cannot succeed fails fast', () => {
     )
     const failed = await timed(play(inventory, 'cluster', '--limit', 'server-2'))
     expect(failed.text).toMatch(
-      new RegExp(`nothing answers at ${unusedAddress}:6443.*its k3s was not started.*api_endpoint`, 's'),
+      new RegExp(`nothing responds at ${unusedAddress}:6443.*its k3s was not started.*api_endpoint`, 's'),
     )
     expect(failed.seconds).toBeLessThan(60)
     expect((await k3s.sh('server-2', 'systemctl is-active k3s-agent')).text).toBe('inactive\n')

@@ -77,7 +77,7 @@ it('reports every invalid cluster setting in the inventory', async () => {
     /networks: cluster-cidr 10\.0\.0\.0\/8 contains [0-9.]+, an address of this host/,
     /networks: cluster-cidr fd00:42::\/63 has room for 2 nodes with a \/64 each, not for 4/,
     /servers: etcd with 2 servers survives.*use 1 or 3 servers/,
-    /release: 'v1\.30' is not a release of k3s/,
+    /release: 'v1\.30' is not a k3s version/,
     /endpoint: this host cannot resolve api_endpoint api\.no-such-name\.invalid/,
   ])
     expect(first).toMatch(part)
@@ -139,7 +139,7 @@ it('reports each unsuitable host with its reasons, and changes no host', async (
   expect(problems['server-2']).toContain("hostname: 'server-1' is also the name of server-1")
   expect(problems['server-3']).toMatch(/ports: k3s needs port 6443\/tcp, but \S+ uses it/)
   expect(problems['server-1']).not.toContain('clock:')
-  expect(problems['server-1']).toMatch(/reach: \S+ does not answer on port 10250/)
+  expect(problems['server-1']).toMatch(/reach: \S+ does not respond on port 10250/)
   expect(problems['agent-1']).toMatch(/clock: [89]\d s ahead of the other hosts/)
   expect(problems['agent-2']).toContain('route: no default route')
   for (const leftover of [...leftovers, '/sys/class/net/cni0'])

@@ -124,7 +124,7 @@ export async function lostVolume(cluster: Cluster): Promise<void> {
   const output = await cluster.play('apply', '--yes')
   assert.match(output, /inventory\.yaml:\d+:\d+: warning: 'prune_nodes' in the inventory/)
   assert.match(output, /PLAN\n(.+\n)*.*'discard_volumes' in the inventory .*inventory\.yaml:\d+/)
-  const command = /claim default\/notes is on agent-1, which left .* run kubectl (.*?),/.exec(
+  const command = /PVC default\/notes is on agent-1, which left .* run kubectl (.*?),/.exec(
     await cluster.play('status'),
   )?.[1]
   assert.ok(command)

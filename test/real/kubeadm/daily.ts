@@ -59,7 +59,7 @@ async function joinByDownloads(cluster: Cluster): Promise<void> {
   // Without a folder of files, all hosts use the internet.
   const downloads = cluster.vars.airgap_dir ? await useDownloads(cluster, 'agent-2') : undefined
   try {
-    assert.match(await cluster.play('scale'), /Pods on 3 nodes answer/)
+    assert.match(await cluster.play('scale'), /Pods on 3 nodes respond/)
     await cluster.kubectl(`cordon ${agents.join(' ')}`)
     await cluster.kubectl('rollout restart deployment/canary')
     await cluster.kubectl('rollout status deployment/canary --timeout=180s')

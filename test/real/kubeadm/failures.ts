@@ -52,7 +52,7 @@ export async function replace(cluster: Cluster): Promise<void> {
   const [first] = cluster.servers as [string]
   await cluster.lab.fresh(first)
   await cluster.refuses(
-    /does not answer|no server of the cluster answers|without --limit/,
+    /(etcd|the API server) is unreachable|does not respond|no API server is reachable, so no host|without --limit/,
     'cluster',
     `--limit=${first}`,
   )

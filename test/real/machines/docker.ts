@@ -116,7 +116,7 @@ export const docker: Steps = {
   async guards(bench) {
     const before = await listDockerObjects(bench)
     assert.match(await play(bench, 0, settings(bench), '--check', '--diff'), /create from \S+ k3s-server-1/)
-    assert.match(await play(bench, 2, {}), /a new cluster needs a release/)
+    assert.match(await play(bench, 2, {}), /a new cluster needs a version/)
     assert.match(
       await play(bench, 2, { ...settings(bench), k3s_docker_name: 'bridge' }),
       /tsplay has not made/,

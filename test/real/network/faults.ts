@@ -13,12 +13,12 @@ export async function blocked(cluster: Cluster): Promise<void> {
   const admit = await filterTraffic(dir, stateOf(dir), '-p', 'udp', '--dport', '8472', '-j', 'DROP')
   const message = /server-1 \([\d.]+\) cannot reach the pods on agent-1 \([\d.]+\).* Allow 8472\/udp between/
   const first = await cluster.expectFailure('cluster')
-  assert.match(first, /does not answer on port 8472\/udp/)
+  assert.match(first, /does not respond on port 8472\/udp/)
   assert.match(first, message)
   await cluster.refuses(message, 'cluster')
   assert.match(await cluster.play('status'), /the pod network of server-1, agent-1 has not passed its check/)
   await admit()
-  assert.match(await cluster.play('cluster'), /Pods on 2 nodes answer/)
+  assert.match(await cluster.play('cluster'), /Pods on 2 nodes respond/)
   assert.doesNotMatch(await cluster.play('cluster'), /Pod network/)
   assert.equal(await cluster.kubectl('get pods --namespace kube-node-lease -o name'), '')
 }

@@ -54,7 +54,7 @@ export const firewallSteps = (firewall: Firewall | null) => ({
       cluster.set({ firewall_enable: true, firewall_kind: firewall.kind, firewall_node_ports_from: allowed })
     cluster.setAgents(['agent-1'])
     const output = await cluster.play('cluster')
-    assert.match(output, /Pods on 2 nodes answer/)
+    assert.match(output, /Pods on 2 nodes respond/)
     await checkPackets(cluster, 60_000)
   },
   async again(cluster: Cluster) {

@@ -67,7 +67,7 @@ export async function blockedPort(cluster: Patient): Promise<void> {
   )
   try {
     const { evidence, steps } = await diagnosed(cluster, 'port')
-    assert.match(evidence.join('\n'), /^agent-1 gets no answer from server-1 at \S+ port 6443$/m)
+    assert.match(evidence.join('\n'), /^agent-1 gets no response from server-1 at \S+ port 6443$/m)
     await follow(cluster, steps, admit)
   } finally {
     await admit()

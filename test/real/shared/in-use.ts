@@ -60,7 +60,7 @@ export async function volumes(cluster: AnyCluster): Promise<void> {
   assert.doesNotMatch(await nodeNames(cluster), /agent-1/)
   await cluster.refuses(/would be lost: default\/orders on agent-2/, 'remove-node', 'node=agent-2')
   assert.equal(await readOrder(cluster), 'one')
-  assert.match(await cluster.play('backup', 'sqlite=stop'), /no data of volumes.*default\/orders on agent-2/s)
+  assert.match(await cluster.play('backup', 'sqlite=stop'), /no volume data.*default\/orders on agent-2/s)
   assert.match(await cluster.play('reset', '--check'), /these volumes .*default\/orders on agent-2/s)
 
   await cluster.play('scale')

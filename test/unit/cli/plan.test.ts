@@ -115,7 +115,7 @@ it('a failed check saves no plan', async () => {
 
 it.each([
   ['missing/plan.json', 'there is no directory'],
-  ['roles', 'is no regular file'],
+  ['roles', 'is not a regular file'],
 ])('--out %s is refused before connecting', async (path, reason) => {
   await expect(tsplay(project('- fail: {}'), 'plan', '--out', path)).rejects.toThrow(reason)
 })
@@ -270,7 +270,7 @@ describe('a saved plan', () => {
 
   it.each([
     ['{"tsplay_plan": 2}', 'is from a newer tsplay'],
-    ['{"tsplay_plan": 1, "lines": [', 'is no saved plan'],
+    ['{"tsplay_plan": 1, "lines": [', 'is not a saved plan'],
   ])('is refused before connecting if it has %s', async (text, reason) => {
     await expect(tsplay(project('- fail: {}', { saved: text }), 'apply', '--plan', 'saved')).rejects.toThrow(
       reason,

@@ -127,7 +127,7 @@ it.each<[string, Host, RegExp]>([
   [
     'an unsupported architecture',
     { facts: { arch: 'riscv64', machine: 'riscv64' } },
-    /^system: k3s has no release for riscv64$/,
+    /^system: k3s has no binaries for riscv64$/,
   ],
   [
     'no cpuset controller',

@@ -48,5 +48,5 @@ it('finds the release in the directory, a subdirectory or a sibling directory', 
   ].flatMap((task) => [task, show])
   const { messages } = await play(JSON.stringify([{ hosts: 'h1', gather_facts: false, tasks }]))
   expect(messages.slice(0, 3)).toEqual([newer, older, newer].map((folder) => `h1: ${join(folder, 'k3s')}`))
-  expect(messages[3]).toContain('contains no release of k3s')
+  expect(messages[3]).toContain('contains no k3s version')
 })

@@ -36,7 +36,7 @@ it.each<[Pod['status'], string, string]>([
   [
     { ...mainContainer({ running: {} }), conditions: [falseCondition('Ready')] },
     'silent',
-    'a node that does not answer',
+    'an unreachable node',
   ],
   [
     mainContainer({ terminated: { exitCode: 137, reason: 'OOMKilled' } }),

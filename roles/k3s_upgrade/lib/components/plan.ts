@@ -44,16 +44,16 @@ function warningOf({ component, found }: Removal): string[] {
   const parts = [
     deleted.length > 0 && `k3s deletes ${listed(deleted)}`,
     effects.get(component),
-    found
-      ? found.users.length > 0 && `it is used by ${listed(found.users)}`
-      : 'the API does not tell what uses it',
+    found ? found.users.length > 0 && `it is used by ${listed(found.users)}` : 'it is unknown what uses it',
   ].filter(Boolean)
   return parts.length > 0 ? [`disabling ${component}: ${parts.join('; ')}`] : []
 }
 
 function problemOf({ component, found }: Removal): string[] {
   if (found === null && !effects.has(component))
-    return [`disabling ${component} may delete your objects, and no server answers: start the cluster first`]
+    return [
+      `disabling ${component} may delete your objects, and no API server is reachable: start the cluster first`,
+    ]
   return found?.lost.length ? [`disabling ${component} would also delete ${listed(found.lost)}`] : []
 }
 

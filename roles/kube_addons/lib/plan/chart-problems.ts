@@ -65,7 +65,7 @@ export function unfinishedProblem(
   const isIdle = !isHelmChart(chart) || job?.hasSucceeded !== false
   const again = { text: 'Let Helm try again', command: 'apply' }
   if (isIdle && !release)
-    return refusal(`${label} has failed: its Job has finished, but it has no release`, again)
+    return refusal(`${label} has failed: its Job has finished, but it has no Helm release`, again)
   if (isIdle && release && isPending(release))
     return refusal(
       `${label} has failed: ${pendingCause(release)}`,

@@ -29,7 +29,7 @@ export function resetProblems({ spec, state }: Cluster, request: Request): Reaso
     limitProblem({ hosts: inventoryHosts(spec, state), wiped, answers, ...reset }),
     foreign.length > 0 &&
       refusal(
-        `${foreign.join(', ')}: a node of another cluster answers at this address`,
+        `${foreign.join(', ')}: a node of another cluster responds at this address`,
         'Correct the inventory',
       ),
   ].flatMap((problem) => problem || [])
@@ -55,7 +55,7 @@ export function limitProblem(request: ResetRequest): Reason | undefined {
     return needed.length === 0
       ? undefined
       : refusal(
-          `none of ${hostList(servers, { isOrdered: true })} answers, so it is unknown whether their cluster needs ${hostList(needed, { isOrdered: true })}`,
+          `none of ${hostList(servers, { isOrdered: true })} has a reachable API server, so it is unknown whether their cluster needs ${hostList(needed, { isOrdered: true })}`,
           { text: 'Find the cause', command: 'status' },
         )
   }

@@ -32,7 +32,7 @@ export function survivorProblems(survivors: readonly string[], reached: readonly
   if (silent.length === 0) return []
   return [
     refusal(
-      `no answer from ${silent.join(', ')}. If k3s still runs there, there would be two clusters`,
+      `no response from ${silent.join(', ')}. If k3s still runs there, there would be two clusters`,
       `Repair the host, or make sure that it is off and add ${optionText('lost', silent.join(','))}`,
     ),
   ]
@@ -48,7 +48,7 @@ export function overwriteProblems(
   if (answering.length === 0 || confirm === cluster) return []
   return [
     refusal(
-      `the cluster works: ${answering.join(', ')} answered. A restore stops it for some minutes, and all changes since ${time ?? 'the other servers were lost'} are lost`,
+      `the cluster works: ${answering.join(', ')} responded. A restore stops it for some minutes, and all changes since ${time ?? 'the other servers were lost'} are lost`,
       `To restore it anyway, add ${optionText('confirm', cluster)}`,
     ),
   ]

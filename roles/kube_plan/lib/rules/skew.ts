@@ -30,7 +30,7 @@ export function releaseProblems({ spec, state, specOf, skipped }: Cluster, reque
   const leftBehind = agents.flatMap(({ name, from }): Reason | [] => {
     const newer = upgraded.find(({ to }) => minorOf(to) - minorOf(from) > 3)
     if (!newer) return []
-    const cause = `${name} runs ${from}, more than three minor releases older than ${newer.to} of server ${newer.name}`
+    const cause = `${name} runs ${from}, more than three minor versions older than ${newer.to} of server ${newer.name}`
     const agent = skipped.find(({ host }) => host === name)
     return agent ? needsAgent(cause, agent.name) : `${cause}: upgrade it first, with --limit`
   })
@@ -38,7 +38,10 @@ export function releaseProblems({ spec, state, specOf, skipped }: Cluster, reque
   const unread = skipped
     .filter(({ mayBeNode }) => mayBeNode && changesMinor && state.answers.length === 0)
     .map(({ name }) =>
-      needsAgent(`the version of ${name} is unknown, because neither it nor the API answers`, name),
+      needsAgent(
+        `the version of ${name} is unknown, because both it and the API server are unreachable`,
+        name,
+      ),
     )
   return [
     ...[...changed.values()].flatMap((node) => skewProblems(node, servers)),
@@ -46,7 +49,7 @@ export function releaseProblems({ spec, state, specOf, skipped }: Cluster, reque
     ...unread,
     ...(needsAll ? unknown : []).map(
       ({ host }) =>
-        `the release of server ${host} cannot be read: repair it, or remove it from the inventory`,
+        `the version of server ${host} cannot be read: repair it, or remove it from the inventory`,
     ),
   ]
 }

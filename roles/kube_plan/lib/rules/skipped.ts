@@ -40,7 +40,7 @@ export function skippedProblems(cluster: Cluster, request: Request): Reason[] {
     if (!change) return []
     const step =
       change.host === host ? `the step '${change.action}' needs it` : `${change.host} would take its name`
-    return needsAgent(`${name} does not answer, and ${step}`, name)
+    return needsAgent(`${name} does not respond, and ${step}`, name)
   })
   return [
     ...touched,

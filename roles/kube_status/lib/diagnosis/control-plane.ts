@@ -197,7 +197,7 @@ export function silentApi({ hosts, answered }: Case): Diagnosis[] {
     {
       cause: 'api',
       hosts: namesOf(silent),
-      summary: 'the API does not answer, for an unknown reason',
+      summary: 'the API server is unreachable, for an unknown reason',
       evidence: silent.flatMap(({ host, apiError, probe }) => [
         `${host}: ${apiError}`,
         ...(probe.etcd?.hasLeader === false ? [`${host}: etcd runs, but has no leader`] : []),

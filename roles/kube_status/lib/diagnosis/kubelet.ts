@@ -9,7 +9,7 @@ const knownErrors = (): readonly (readonly [RegExp, string])[] => [
   ],
   [
     /not run on a host using cgroup v1/,
-    'this release needs cgroup v2: boot the host with it, or set failCgroupV1: false in kubeadm_kubelet_config',
+    'this version needs cgroup v2: boot the host with it, or set failCgroupV1: false in kubeadm_kubelet_config',
   ],
   [
     /inotify.*(too many open files|no space left)/,

@@ -19,7 +19,8 @@ export function blockedPorts(state: Case, moved: readonly string[]): Diagnosis[]
       evidence: blocked
         .slice(0, maxEvidence)
         .map(
-          ({ from, host, address, port }) => `${from} gets no answer from ${host} at ${address} port ${port}`,
+          ({ from, host, address, port }) =>
+            `${from} gets no response from ${host} at ${address} port ${port}`,
         ),
       steps: [
         manual(`Allow ${ports} between these nodes in your own rules, and in firewalls outside the hosts`),

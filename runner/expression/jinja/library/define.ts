@@ -113,7 +113,9 @@ export function define(parameters: string, run: Run, { takesUndefined = false } 
         if (names.includes(key)) values.set(key, argument)
         else if (takesOthers) others.push([key, argument])
         else
-          fail(`${name} takes no argument ${key}${names.length > 0 ? `: it takes ${names.join(', ')}` : ''}`)
+          fail(
+            `${name} does not take the argument ${key}${names.length > 0 ? `: it takes ${names.join(', ')}` : ''}`,
+          )
       }
       for (const [key, argument] of values) {
         const supportedValue = declared.get(key)
@@ -135,5 +137,7 @@ export const defineVolatile = (parameters: string, run: Run): Definition => ({
 export function checkOptions(owner: string, options: Options, known: readonly string[]): void {
   const unknown = Object.keys(options).find((key) => !known.includes(key))
   if (unknown !== undefined)
-    fail(`${owner} takes no option ${unknown}${known.length > 0 ? `: it takes ${known.join(', ')}` : ''}`)
+    fail(
+      `${owner} does not take the option ${unknown}${known.length > 0 ? `: it takes ${known.join(', ')}` : ''}`,
+    )
 }

@@ -87,5 +87,5 @@ it.each(['dash', 'bash', 'busybox'])('reads the nodes, or the error, under %s', 
   })
   // This API server is not k3s, so it has no list of members.
   const { fields } = await api.run('k3s_cluster_info', { kubectl: 'kubectl', agentless: true }, { shell })
-  expect(fields).toMatchObject({ responds: true, error: expect.stringMatching(/members of etcd.*NotFound/) })
+  expect(fields).toMatchObject({ responds: true, error: expect.stringMatching(/etcd members.*NotFound/) })
 })

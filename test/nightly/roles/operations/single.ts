@@ -98,7 +98,7 @@ export const describeSingle = ({ lab, k3s }: OperatedCluster): void => {
       expect(failures(played)).toBe('')
       expect(status.problems).toEqual(
         expect.arrayContaining([
-          'no server answers, because k3s is stopped: run start.yaml',
+          'no API server is reachable, because k3s is stopped: run start.yaml',
           `${host}: k3s is inactive`,
         ]),
       )
@@ -131,7 +131,7 @@ export const describeSingle = ({ lab, k3s }: OperatedCluster): void => {
       const backup = join(folder, 'small', listBackups().find((name) => !name.startsWith('.'))!)
       const changedPaths = await watchDisks(lab, [host])
       const refused = await run('restore', `backup=${backup}`)
-      expect(failures(refused)).toMatch(/the cluster works: agent-2 answered.*-e confirm=small/)
+      expect(failures(refused)).toMatch(/the cluster works: agent-2 responded.*-e confirm=small/)
       expect(await changedPaths()).toEqual([])
       await lab.fresh(host)
       expect(failures(await run('cluster'))).toBe('')

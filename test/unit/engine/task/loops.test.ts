@@ -45,7 +45,7 @@ describe('with_* loops', () => {
 
   it.each([
     ['with_dict: [1]', /'with_dict': expected a mapping/],
-    ['with_sequence: start=1 stop=3', /sequence takes no option stop/],
+    ['with_sequence: start=1 stop=3', /sequence does not take the option stop/],
     ['with_sequence: 5-1', /cannot count from 5 to 1/],
     ['with_first_found: [none]', /none of these files exists: none/],
     ['loop: { a: 1 }', /with_dict/],

@@ -195,7 +195,7 @@ describe('errors', () => {
     ["{{ lookup('pip', 'x') }}", '1:8 unknown lookup pip', undefined],
     [
       "{{ 'a' | indent(size=2) }}",
-      '1:14 indent takes no argument size: it takes width, first, blank',
+      '1:14 indent does not take the argument size: it takes width, first, blank',
       undefined,
     ],
     ['{{ none_such | upper }}', '1:8 nothing defines the variable none_such', undefined],

@@ -152,7 +152,7 @@ describe('ownerOf', () => {
 it('the reset report groups hosts by cluster', () => {
   const hosts = Object.entries({ a: node('a'), b: node('b'), c: node('a'), d: host({}), e: null })
   expect(describeHosts(hosts, 'k3s').map((line) => line.replace(/\b[0-9a-f]{12}\b/, 'X'))).toEqual([
-    'these hosts belong to 2 different clusters, and all of them are wiped',
+    'these hosts belong to 2 different clusters, and all of them will be reset',
     'the cluster with the CA X: a, c',
     'the cluster with the CA X: b',
     'no cluster: d',

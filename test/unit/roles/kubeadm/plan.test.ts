@@ -24,7 +24,7 @@ describe('a new cluster', () => {
     const planned = plan([fresh('s1'), joined('s2'), joined('s3')], { answers: [] })
     expect(planned).toMatchObject({
       init: [],
-      problems: expect.stringMatching(/no server of the cluster answers/),
+      problems: expect.stringMatching(/no API server is reachable, so no host/),
     })
   })
 

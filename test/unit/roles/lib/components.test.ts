@@ -26,7 +26,7 @@ it('needs consent for a loss, and for one that no server can rule out', () => {
     refusal: null,
     delete: ['Middleware a/b'],
   })
-  expect(componentPlan([unread], false).refusal).toContain('no server answers')
+  expect(componentPlan([unread], false).refusal).toContain('no API server is reachable')
   expect(componentPlan([unread, losing(), { component: 'coredns', found: null }], false).refusal).toBeNull()
 })
 

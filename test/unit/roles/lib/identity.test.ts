@@ -95,7 +95,9 @@ describe('the node to remove', () => {
     const former = joined('former', 'a', 'x', 'other')
     expect(asMessages(find('former', [former]))).toEqual(problem(/another machine ID/))
     expect(asMessages(find('former', [former, joined('w', 'a')]))).toEqual(problem(/another machine ID/))
-    expect(asMessages(find('host/a', [empty('a', 'a'), joined('w', 'a')]))).toEqual(problem(/a is no node/))
+    expect(asMessages(find('host/a', [empty('a', 'a'), joined('w', 'a')]))).toEqual(
+      problem(/a is not a node/),
+    )
   })
 
   it('is not absent while a node has the address of an emptied host with a new name', () => {
@@ -159,12 +161,14 @@ describe('a reset with --limit', () => {
     const request = { hosts: [s, w], wiped: ['w'], answers: new Map(), externalDatabase: false }
     expect(limitProblem(request)).toBeUndefined()
     expect(asMessages(limitProblem({ ...request, withVolumes: ['w'] }))).toMatch(
-      /none of s answers.* the volumes on w\./,
+      /none of s has a reachable API server.* the volumes on w\./,
     )
   })
 
   it('believes only the servers that remain', () => {
-    expect(asMessages(problemOf([s, t], ['t'], answersOf([node('c')], 't')))).toMatch(/none of s answers/)
+    expect(asMessages(problemOf([s, t], ['t'], answersOf([node('c')], 't')))).toMatch(
+      /none of s has a reachable API server/,
+    )
     expect(
       problemOf([s, t], ['t'], new Map([...answersOf([node('c')], 't'), ...answersOf([node('a')])])),
     ).toBeUndefined()

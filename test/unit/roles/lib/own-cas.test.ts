@@ -99,11 +99,11 @@ it.each<[string, Files, RegExp]>([
   ['a missing intermediate', { 'intermediate-ca.pem': undefined }, /ca.crt has no chain to root-ca.crt/],
   ['another root with the same name', { 'root-ca.crt': ca('root').cert }, /ca.crt has no chain/],
   ['a self-signed CA', pair('ca', ca('own')), /ca.crt has no chain/],
-  ['an intermediate as the root', { 'root-ca.crt': intermediate.cert }, /root-ca.crt is no root/],
+  ['an intermediate as the root', { 'root-ca.crt': intermediate.cert }, /root-ca.crt is not a root CA/],
   ['the root as a CA', pair('ca', root), /ca.key is the key of the root/],
   ['the root key as the service account key', { 'sa.key': root.key }, /sa.key is the key of the root/],
   ['one key for two CAs', pair('etcd/ca', api), /ca.key and etcd\/ca.key are the same key/],
-  ['a certificate that is not a CA', pair('ca', leaf), /'CN=leaf' is no CA/],
+  ['a certificate that is not a CA', pair('ca', leaf), /'CN=leaf' is not a CA/],
   [
     'an expired intermediate',
     { 'intermediate-ca.pem': ca('middle', root, { key: intermediate.key, days: 0 }).cert },

@@ -63,7 +63,7 @@ describe('findReleaseFolder', () => {
       /Set airgap_dir to the parent directory/,
     ],
     ['several releases when no version is set', '/srv', several, null, /Set k3s_version to one of/],
-    ['an empty directory', '/srv', [], next, /contains no release of k3s/],
+    ['an empty directory', '/srv', [], next, /contains no k3s version/],
   ])('fails for %s', (_, root, files, release, message) => {
     expect(() => findReleaseFolder(root, files, release)).toThrow(message)
   })

@@ -97,7 +97,11 @@ describe('a removal', () => {
   it.each([
     [threeServers, ['s9'], /called s9; the nodes are s1, s2, s3/],
     [[server('s1'), agent('a1')], ['s1'], /last server.*reset\.yaml/],
-    [[server('s1'), server('s2', { ready: false })], ['s1'], /none of the remaining servers answers \(s2\)/],
+    [
+      [server('s1'), server('s2', { ready: false })],
+      ['s1'],
+      /none of the remaining API servers is reachable \(s2\)/,
+    ],
   ])('rejects an impossible request: %#', (nodes, names, problem) => {
     expect(asMessages(remove(nodes, names))).toEqual({ problem: expect.stringMatching(problem) })
   })

@@ -128,7 +128,7 @@ describe('new nodes', () => {
 
   it('cannot be newer than the servers', () => {
     expect(asMessages(join({ join: ['a1'], release: 'v1.35.0+k3s1' }))).toMatch(
-      /older release: s1\. Upgrade them first: run upgrade\.yaml/,
+      /older version: s1\. Upgrade them first: run upgrade\.yaml/,
     )
   })
 

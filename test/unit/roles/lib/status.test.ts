@@ -117,10 +117,10 @@ it('does not report servers as down if --limit excludes them', () => {
   expect(linesOf(state, { distribution: 'k3s', asked: false, database: false })[0]).toMatch(
     /--limit excludes all servers/,
   )
-  expect(status([view('s1')], null).problems).toEqual(['no server answers'])
+  expect(status([view('s1')], null).problems).toEqual(['no API server is reachable'])
   const stopped = view('s1', { look: probeOutput('s1').replace('state active', 'state inactive') })
   expect(status([stopped, view('a1')], null).problems).toEqual([
-    'no server answers, because k3s is stopped: run start.yaml',
+    'no API server is reachable, because k3s is stopped: run start.yaml',
     's1: k3s is inactive',
   ])
 })

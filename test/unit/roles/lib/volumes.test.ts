@@ -88,7 +88,7 @@ describe('a volume with a node affinity', () => {
       pv('deleted', on(hostname, 'a'), 'Released'),
       pv('empty', { ...on(hostname, 'a'), claimRef: undefined }, 'Available'),
     ]
-    expect(lost(volumes, ['a'])).toEqual(['shop/old (released) on a', 'pvc-free (no claim) on a'])
+    expect(lost(volumes, ['a'])).toEqual(['shop/old (released) on a', 'pvc-free (no PVC) on a'])
   })
 
   it('is not kept by a replacement with the same label', () => {

@@ -56,7 +56,7 @@ describe('planCluster', () => {
   })
 
   it.each<[object, Found, RegExp]>([
-    [{}, empty, /needs a release/],
+    [{}, empty, /needs a version/],
     [{ version, servers: 2 }, empty, /must be 1, 3, 5 or 7/],
     [{ version, name: 'A b' }, empty, /lower-case/],
     [{ version, publish: ['80'] }, empty, /like 8080:80/],

@@ -60,7 +60,7 @@ it('each of at most 50 nodes sends and receives', () => {
 })
 
 it('passes if both pods answer', () => {
-  expect(result('reached')).toEqual({ problem: null, lines: ['Pods on 2 nodes answer other nodes.'] })
+  expect(result('reached')).toEqual({ problem: null, lines: ['Pods on 2 nodes respond to other nodes.'] })
 })
 
 it.each([

@@ -24,7 +24,11 @@ it.each([
     overwriteProblems(both, 'shop', 'yes', null),
     overwriteProblems(both, 'shop', 'shop', null),
   ],
-  ['s1, s2 answered', overwriteProblems(both, 'shop', null, null), overwriteProblems([], 'shop', null, null)],
+  [
+    's1, s2 responded',
+    overwriteProblems(both, 'shop', null, null),
+    overwriteProblems([], 'shop', null, null),
+  ],
   ['cgroup_driver_drain', runtimeProblems({ ...runtime, drains: false }), runtimeProblems(runtime)],
   ['--limit a1', runtimeProblems({ ...runtime, alone: false }), runtimeProblems(runtime)],
 ])('refuses with "%s" only while the cause lasts', (text, refused, allowed) => {

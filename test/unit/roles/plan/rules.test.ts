@@ -136,7 +136,7 @@ describe('releases', () => {
   it('refuse an upgrade while the release of a server is unknown', () => {
     const given = cluster(['s1', { name: 's2', is: 'lost', node: null }, 'a1'])
     expect(plan(given, upgrade('v1.33.2+k3s1')).problems.join()).toMatch(
-      /release of server s2 cannot be read/,
+      /version of server s2 cannot be read/,
     )
     expect(plan(given, upgrade(release)).problems).toEqual([])
   })

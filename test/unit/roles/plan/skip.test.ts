@@ -57,7 +57,7 @@ describe('the skipped hosts', () => {
 
   it('are those of the approved plan', () => {
     expect(skip(given, { approved: ['a1', 'a3'] }).problems).toBe('')
-    expect(skip(given, { approved: ['a3'] }).problems).toMatch(/^red no longer answers/)
+    expect(skip(given, { approved: ['a3'] }).problems).toMatch(/^red no longer responds/)
   })
 
   it('get the option as a remedy only if it helps', () => {
@@ -102,7 +102,7 @@ describe('a pool', () => {
       down: ['a1'],
     })
     expect(successorsProblem({ old: ['a2'], successors: ['a1'] }, nodes, ['a2'], false, ['a1'])).toContain(
-      'do not answer',
+      'unreachable hosts cannot take pods',
     )
   })
 })
@@ -123,7 +123,7 @@ describe('the plan', () => {
   it.each(['drain', 'leave', 'wipe', 'restart'] as const)(
     'never has the step %s for a skipped node',
     (action) => {
-      expect(plan(given, { action }, { hosts: ['a2'] }).problems.join()).toContain('a2 does not answer')
+      expect(plan(given, { action }, { hosts: ['a2'] }).problems.join()).toContain('a2 does not respond')
     },
   )
 

@@ -41,7 +41,7 @@ it('sorts the steps, and merges those with the same batch and settings', () => {
   ).toEqual([
     'Incomplete: the check failed on a3.',
     'Settings of s2, s1, a1, a2',
-    '  release: v1 → v2',
+    '  version: v1 → v2',
     'Settings of s1',
     '  psa.yaml changes',
     'Settings of a2',
