@@ -23,6 +23,7 @@ until output=$(printf '%s\n' "$pods" | "$@" create --validate=false -f - 2>&1); 
   sleep 1
 done
 
+polls=0
 while :; do
   found=$("$@" get pods --selector="$label" \
     -o 'jsonpath={range .items[*]}pod {.spec.nodeName} {.status.phase} {.status.podIP}{"\n"}{end}') || found=
@@ -34,6 +35,13 @@ while :; do
       -o 'jsonpath={range .items[*]}event {.source.host} {.message}{"\n"}{end}'
     break
   fi
-  sleep 0.5
+  # k3s imports its images after the node is Ready, so the first sandbox may fail. The kubelet would try again only after
+  # 10 to 15 s, but does so at once for a changed pod.
+  polls=$((polls + 1))
+  if [ $((polls % 4)) -eq 0 ]; then
+    "$@" annotate pods --selector="$label" --field-selector=status.podIP= --overwrite "$label=$polls" >/dev/null 2>&1
+  else
+    sleep 0.5
+  fi
 done
 printf '%s\n' "$found"
