@@ -1,4 +1,4 @@
-import { Listr } from 'listr2'
+import { Listr, Spinner } from 'listr2'
 
 /** The time between two frames. Drawing is slow, so the clock starts a frame, not an event. */
 const frameMs = 200
@@ -76,9 +76,15 @@ interface StatusLine {
   remove(): Promise<unknown>
 }
 
+/** A spinner that turns with each frame. The timer of listr2's own would draw ten more frames a second. */
+class FrameSpinner extends Spinner {
+  override start(): void {}
+}
+
 /** Draws a line with a spinner. listr2 only displays it, and never controls tasks or handles signals. */
 function drawStatusLine(title: string): StatusLine {
   const removed = signal()
+  const spinner = new FrameSpinner()
   let line = { title }
   const task = (_context: unknown, running: typeof line): Promise<void> => {
     line = running
@@ -87,11 +93,12 @@ function drawStatusLine(title: string): StatusLine {
   const ended = new Listr([{ title, task }], {
     registerSignalListeners: false,
     fallbackRenderer: 'silent',
-    rendererOptions: { clearOutput: true },
+    rendererOptions: { clearOutput: true, spinner },
   }).run()
   return {
     update(text) {
-      if (line.title !== text) line.title = text
+      spinner.spin()
+      line.title = text
     },
     remove() {
       removed.resolve()
