@@ -1,10 +1,17 @@
 import { createRequire } from 'node:module'
-import { setFlagsFromString } from 'node:v8'
+import { getHeapStatistics, setFlagsFromString } from 'node:v8'
 
 type Flag = readonly [name: string, usual: number, tuned: number]
 
 /** By default, V8 lets the heap grow to four times its live data before it collects. */
 const heapGrowth: Flag = ['heap-growing-percent', 0, 30]
+
+/**
+ * Returns the growth for a heap of this size, in percent. The buffers of an upload count as growth, and up to 32 MiB of them
+ * pile up between two minor collections. With less room, each such pile would start a full collection.
+ */
+export const growthOf = (heapBytes: number): number =>
+  Math.max(heapGrowth[2], Math.round((100 * 48 * 2 ** 20) / heapBytes))
 
 /**
  * The V8 flags by Node.js major version. The first delays the optimizing compiler, which costs a short run more CPU time than it
@@ -28,7 +35,11 @@ export function tuneV8(): () => void {
   const load = createRequire(import.meta.url)
   for (const name of nodeModules) load(`node:${name}`)
   for (const [name, , tuned] of flags) setFlagsFromString(`--${name}=${tuned}`)
+  const adjust = () =>
+    setFlagsFromString(`--${heapGrowth[0]}=${growthOf(getHeapStatistics().used_heap_size)}`)
+  const timer = flags.includes(heapGrowth) ? setInterval(adjust, 1000).unref() : undefined
   return () => {
+    clearInterval(timer)
     for (const [name, usual] of flags) setFlagsFromString(`--${name}=${usual}`)
   }
 }

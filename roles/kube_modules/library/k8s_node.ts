@@ -1,8 +1,8 @@
 import { defineModule, ModuleFailure } from 'tsplay'
 import { outputText, shellScript } from 'tsplay/kit'
-import { applyNode } from '../lib/node-apply.js'
 import { kubectlFunction, kubectlLine, retryFunction } from '../lib/args.js'
 import { readNode } from '../lib/node.js'
+import { applyNode } from '../lib/node-apply.js'
 import { type NodeArgs, type NodeState, nodeArgs } from '../lib/node-args.js'
 import { planNode } from '../lib/node-plan.js'
 
