@@ -41,7 +41,7 @@ else
   job=$!
   # A killed controller sends no signal, so keep writing to stderr: a closed connection then raises SIGPIPE.
   trap 'kill_tree "$job"; uncordon; exit 141' PIPE
-  while kill -0 "$job" 2>/dev/null; do sleep 0.3; printf ' ' >&2; done
+  while kill -0 "$job" 2>/dev/null; do sleep 0.1; printf ' ' >&2; done
   wait "$job" || exit
 fi
 echo '=== node'

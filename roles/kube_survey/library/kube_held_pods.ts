@@ -1,16 +1,14 @@
 import { defineModule, z } from 'tsplay'
-import { outputLines, seconds, shellScript } from 'tsplay/kit'
+import { independentReads, outputLines, outputText, seconds, shellScript } from 'tsplay/kit'
 import { kubectl, kubectlFunction, kubectlLine } from 'tsplay/roles/kube_modules/lib/args.js'
 import { heldPodsOf, podColumns } from '../lib/pods.js'
 
 const script = shellScript(
   'kube-held-pods',
   'probe',
-  ['kubectl', 'columns', 'limit'],
-  `${kubectlFunction}budgets=$(kube get poddisruptionbudgets --all-namespaces -o json "--request-timeout=$limit") || exit 0
-pods=$(kube get pods --all-namespaces -o "jsonpath=$columns" "--request-timeout=$limit") || exit 0
-printf '%s' "$budgets" | tr -d '\\n'
-printf '\\n%s\\n' "$pods"`,
+  ['kubectl', 'kind', 'format', 'limit'],
+  `${kubectlFunction}found=$(kube get "$kind" --all-namespaces -o "$format" "--request-timeout=$limit") || exit 0
+printf '%s\\n' "$found"`,
 )
 
 export const kubeHeldPods = defineModule({
@@ -25,14 +23,15 @@ export const kubeHeldPods = defineModule({
     timeout: seconds.default(30).describe('Time limit of each request, in seconds.'),
   }),
   async probe(host, args) {
-    const values = {
-      kubectl: kubectlLine(args.kubectl),
-      columns: podColumns,
-      limit: `${Math.ceil(args.timeout)}s`,
-    }
-    const { stdout } = await host.query(script(values, { timeoutMs: (args.timeout * 2 + 30) * 1000 }))
-    const [budgets = '{}', ...pods] = outputLines(stdout)
-    return { pods: heldPodsOf(pods, JSON.parse(budgets).items ?? []) }
+    const values = { kubectl: kubectlLine(args.kubectl), limit: `${Math.ceil(args.timeout)}s` }
+    const get = (kind: string, format: string) =>
+      independentReads(host).query(script({ ...values, kind, format }, { timeoutMs: (args.timeout + 30) * 1000 }))
+    const [budgets, pods] = await Promise.all([
+      get('poddisruptionbudgets', 'json'),
+      get('pods', `jsonpath=${podColumns}`),
+    ])
+    const { items = [] } = JSON.parse(outputText(budgets.stdout) || '{}')
+    return { pods: heldPodsOf(outputLines(pods.stdout), items) }
   },
   neverChanges: true,
   diff: () => undefined,
