@@ -9,9 +9,12 @@ const heapGrowth: Flag = ['heap-growing-percent', 0, 30]
 /**
  * Returns the growth for a heap of this size, in percent. The buffers of an upload count as growth, and up to 32 MiB of them
  * pile up between two minor collections. With less room, each such pile would start a full collection.
+ * A large heap gets no more room, because it sets the peak of a run on many hosts.
  */
-export const growthOf = (heapBytes: number): number =>
-  Math.max(heapGrowth[2], Math.round((100 * 48 * 2 ** 20) / heapBytes))
+export function growthOf(heapBytes: number): number {
+  const mebibytes = heapBytes / 2 ** 20
+  return mebibytes < 80 ? Math.round((100 * 48) / mebibytes) : heapGrowth[2]
+}
 
 /**
  * The V8 flags by Node.js major version. The first delays the optimizing compiler, which costs a short run more CPU time than it

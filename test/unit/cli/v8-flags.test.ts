@@ -9,5 +9,5 @@ it('sets only flags that this version of V8 supports', () => {
 })
 
 it('leaves a small heap room for the buffers of an upload, and lets a large one grow by 30 %', () => {
-  expect([24, 48, 160, 1000].map((mib) => growthOf(mib * 2 ** 20))).toEqual([200, 100, 30, 30])
+  expect([24, 48, 100, 1000].map((mib) => growthOf(mib * 2 ** 20))).toEqual([200, 100, 30, 30])
 })
