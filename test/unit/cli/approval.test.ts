@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import type { CompletePlan } from '../../../runner/app/plan/complete-plan.js'
 import { bindingLines } from '../../../runner/app/plan/fingerprint.js'
 
@@ -26,4 +26,20 @@ it.each<[string, Partial<CompletePlan>]>([
 it('an approval holds for other messages', () => {
   const notes = [{ text: 'the pod web-1 moves', hosts: [] }]
   expect(bindingLines({ plan: { ...approved, notes } })).toEqual(bindingLines({ plan: approved }))
+})
+
+describe('the hosts of a change', () => {
+  const linesFor = (...hosts: string[]) => {
+    const changes = [{ action: 'delete', text: 'remove /data', hosts, details: [], parts: [] }] as const
+    return bindingLines({ plan: { ...approved, changes } })
+  }
+
+  it('all count, even if the printed plan leaves some out', () => {
+    const hosts = [...'abcdefghijklmnopqrstuvwx']
+    expect(linesFor(...hosts, 'y')).not.toEqual(linesFor(...hosts, 'z'))
+  })
+
+  it('do not count if they are only your machine', () => {
+    expect(linesFor('localhost')).toEqual(bindingLines({ plan: approved }))
+  })
 })

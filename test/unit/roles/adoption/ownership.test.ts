@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { readIdentity } from '../../../../roles/kube_cluster/lib/identity.js'
 import { type Installations, readOthers } from '../../../../roles/kube_ownership/lib/installations.js'
-import { findCluster, ownerOf } from '../../../../roles/kube_ownership/lib/owner.js'
+import { findCluster, identityOf, ownerOf } from '../../../../roles/kube_ownership/lib/owner.js'
 import { describeHosts, remainingData } from '../../../../roles/kube_ownership/lib/reset-report.js'
 import {
   configPath,
@@ -119,6 +119,22 @@ describe('ownerOf', () => {
       'other',
       false,
     ],
+    ['an agent with one empty server and one that is down', [host({}), null], agentJoinedTo('192.0.2.1'), 'this', false],
+    ['an agent with another CA than the one server that is up', [node('b'), null], agentJoinedTo('192.0.2.1'), 'other', false],
+    [
+      'a node with the CA of most servers, which only one of them links',
+      [node('x'), node('x'), node('a'), node('b'), node('c', 'a', 'b')],
+      node('b'),
+      'this',
+      true,
+    ],
+    [
+      'a server with the CA of the fewest servers, after two rotations',
+      [node('x'), node('x'), node('a'), node('b', 'a'), node('c', 'b')],
+      node('x'),
+      'other',
+      false,
+    ],
     ['an agent whose servers are down', [null], agentJoinedTo('192.0.2.1'), 'this', false],
     [
       'an agent that joined an unknown address, while the servers are down',
@@ -147,6 +163,27 @@ describe('ownerOf', () => {
   ])('classifies %s', (_, servers, local, state, removable) => {
     expect(ownerAmong(servers, local)).toMatchObject({ state, removable })
   })
+
+  it.each([
+    ['an empty host', host({}), null],
+    ['a host with the files of tsplay', host(tsplayFiles()), null],
+    ['a k3s of another installer', host({ [unitPath]: installerUnit('agent') }), expect.stringContaining('did not install')],
+  ])('leaves %s alone only with a reason', (_, local, reason) => {
+    expect(ownerAmong([node('a')], local).reason).toEqual(reason)
+  })
+
+  it('leaves a node of k3s alone in an inventory for kubeadm', () => {
+    expect(ownerOf('h', node('a'), findCluster('kubeadm', [], []))).toMatchObject({ state: 'other', removable: false })
+  })
+})
+
+it.each([
+  ['a node of this cluster', { ...node('a'), hostname: 'web' }, { node: 'web', machine: null, joined: true }],
+  ['a node of another cluster', { ...node('b'), hostname: 'web' }, { node: 'web', machine: null, joined: false }],
+  ['an unreadable host', host({}, [`unreadable ${configPath}`]), null],
+  ['a host that is down', null, null],
+])('the identity of %s', (_, local, identity) => {
+  expect(identityOf(local, findCluster('k3s', [['s1', node('a')]], []))).toEqual(identity)
 })
 
 it('the reset report groups hosts by cluster', () => {

@@ -30,8 +30,15 @@ it.each([
     [backupName(2), backupName(1)],
   ],
   [
+    'the ninth before the tenth backup of a second',
+    [`${backupName(1)}-9`, `${backupName(1)}-10`, `${backupName(1)}-11`],
+    2,
+    2,
+    [`${backupName(1)}-10`, `${backupName(1)}-9`],
+  ],
+  [
     'never a backup with a custom name',
-    ['before-upgrade', 'zz', ...[1, 2].map(backupName)],
+    ['before-upgrade', 'zz', `keep-${backupName(1)}`, `${backupName(1)}-keep`, ...[1, 2].map(backupName)],
     2,
     1,
     [backupName(1)],
@@ -43,9 +50,9 @@ it.each([
 const [prod, test] = [newCluster(), newCluster()]
 
 it('prunes only the backups and leftovers of this cluster, also those with a former CA', () => {
-  const identity = { ca: 'a'.repeat(64), related: [prod.identity.ca] }
+  const identity = { ca: 'a'.repeat(32) + 'b'.repeat(32), related: [prod.identity.ca] }
   const leftovers = [stagingName(backupName(1), identity), `.${backupName(1)}.part`]
-  const running = [stagingName(backupName(1), test.identity), `.${backupName(5)}.part`, 'mine.part']
+  const running = [stagingName(backupName(1), test.identity), `.${backupName(5)}.part`, 'mine.part', `mine.${backupName(1)}.part`, `.${backupName(1)}.part.mine`]
   const directories = [
     ...[prod.identity, test.identity, null, identity, identity].map((each, index) => ({
       name: backupName(index + 1),
@@ -57,6 +64,19 @@ it('prunes only the backups and leftovers of this cluster, also those with a for
   expect(planPruning({ directories, newest: backupName(5), identity, keep: 2, now })).toEqual({
     expired: [backupName(1), ...leftovers],
     foreign: [backupName(2), backupName(3)],
+  })
+})
+
+it('prunes nothing if the cluster of the new backup is unknown', () => {
+  const directories = [
+    { name: backupName(1), identity: prod.identity },
+    { name: backupName(2), identity: null },
+    { name: stagingName(backupName(1), prod.identity), identity: null },
+    { name: backupName(3), identity: null },
+  ]
+  expect(planPruning({ directories, newest: backupName(3), identity: null, keep: 1, now: 0 })).toEqual({
+    expired: [],
+    foreign: [1, 2].map(backupName),
   })
 })
 

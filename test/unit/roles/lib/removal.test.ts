@@ -85,6 +85,13 @@ describe('a removal', () => {
     expect(remove([server('s1'), agent('a1')], ['a1'])).toMatchObject({ plan: { stopFirst: true } })
   })
 
+  it('of several nodes begins with those that are down, and uses a server that stays', () => {
+    const nodes = [server('s1'), server('s2'), agent('a1', { ready: false, addresses: ['10.0.0.9'] }), agent('a2')]
+    expect(remove(nodes, ['s1', 'a1'])).toMatchObject({
+      plan: { apiHost: 's2', stopFirst: false, leave: [{ name: 'a1', addresses: ['10.0.0.9'] }, { name: 's1' }] },
+    })
+  })
+
   it('counts and removes the etcd members of agentless servers', () => {
     const member = { name: 's3-0a1b2c3d', address: '10.0.0.3', learner: false }
     const down = server('s3', { ready: false, member })
@@ -96,6 +103,8 @@ describe('a removal', () => {
 
   it.each([
     [threeServers, ['s9'], /called s9; the nodes are s1, s2, s3/],
+    [threeServers, ['s1', 's8', 's9'], /called s8.*called s9/],
+    [threeServers, ['s1', 's2', 's3'], /s1, s2, s3 is the last server/],
     [[server('s1'), agent('a1')], ['s1'], /last server.*reset\.yaml/],
     [
       [server('s1'), server('s2', { ready: false })],

@@ -99,6 +99,7 @@ describe('nodes that left the inventory', () => {
   it.each<[Partial<DepartureRequest>, string[], string[]]>([
     [{}, ['a2'], []],
     [{ prune: false, surplus: ['a1'] }, [], ['a1']],
+    [{ prune: false, surplus: ['s1', 'a1', 'no-node'] }, [], ['a1', 's1']],
     [{ limit: ['s1'], surplus: ['a1'] }, [], []],
     [{ limit: ['a1'], surplus: ['a1'] }, [], ['a1']],
   ])('with %j, the nodes %j and the surplus %j leave', (request, nodes, surplus) => {
@@ -109,6 +110,15 @@ describe('nodes that left the inventory', () => {
       [],
     ])
     expect(found.warnings.join()).toContain('did not join or adopt them: scaled')
+  })
+
+  it.each([
+    [true, true, ['a2', 'scaled']],
+    [true, false, ['scaled']],
+    [false, false, ['a2', 'scaled']],
+  ])('with prune %s and Ready %s, %j keep their network', (prune, ready, names) => {
+    const nodes = state.nodes.map((node) => ({ ...node, ready }))
+    expect(plan({ nodes, prune }).unlisted.map(({ name }) => name)).toEqual(names)
   })
 
   it('are refused for another cluster, and while an unread host may be one of them', () => {

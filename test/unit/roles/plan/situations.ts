@@ -1,11 +1,14 @@
 import { requestArgs, requestOf } from '../../../../roles/kube_addons/lib/input/request.js'
 import { kindOf, uidOf } from '../../../../roles/kube_addons/lib/kinds.js'
+import type { ChartStep } from '../../../../roles/kube_addons/lib/plan/charts.js'
 import { entriesOf } from '../../../../roles/kube_addons/lib/plan/ownership.js'
 import { planOf } from '../../../../roles/kube_addons/lib/plan/plan.js'
 import { objectsWithPolicy, packagedConfigs } from '../../../../roles/kube_addons/lib/plan/policy.js'
+import { planRemovals } from '../../../../roles/kube_addons/lib/plan/removals.js'
+import type { Situation } from '../../../../roles/kube_addons/lib/plan/situation.js'
 import { plannedObjects } from '../../../../roles/kube_addons/lib/plan/text.js'
 import { Cluster } from '../../../../roles/kube_addons/lib/state/cluster.js'
-import { objectOfLine, readRecord, recordObject } from '../../../../roles/kube_addons/lib/state/record.js'
+import { type Entry, objectOfLine, readRecord, recordObject } from '../../../../roles/kube_addons/lib/state/record.js'
 import type { KubeObject } from '../../../../roles/kube_modules/lib/manifest.js'
 
 export function live(line: string, fields: object = {}, metadata: object = {}): KubeObject {
@@ -47,6 +50,18 @@ export function situationOf(
     request: requestOf(requestArgs.parse({ record, sources, scope: 'all', ...args })),
   }
 }
+
+/** Replaces the record. It is half a year older than the objects of `live`. */
+export function withRecord(situation: Situation, entries: Entry[], files: string[] = []): Situation {
+  const metadata = { name: 'tsplay-addons', creationTimestamp: '2025-07-01T00:00:00Z' }
+  return { ...situation, record: readRecord(JSON.stringify({ ...recordObject({ entries, files }), metadata })) }
+}
+
+export const removalsOf = (situation: Situation, steps: ChartStep[] = []) =>
+  planRemovals(situation, entriesOf(situation), steps)
+
+export const deletedIn = (situation: Situation, steps: ChartStep[] = []): string[] =>
+  removalsOf(situation, steps).deleted.map((each) => each.live.kind)
 
 export function plan(...args: Parameters<typeof situationOf>) {
   const situation = situationOf(...args)

@@ -1,0 +1,81 @@
+import { describe, expect, it } from 'vitest'
+import { planOf } from '../../../../roles/kube_plan/lib/plan.js'
+import type { Change } from '../../../../roles/kube_state/lib/request.js'
+import { asMessages } from '../../../support/problems.js'
+import { cluster, type Given, type Host, plan, restart, volumeOn } from './clusters.js'
+
+const inTurn = ({ spec, state }: Given, ...changes: Change[]) =>
+  planOf(spec, state, { phases: changes.map((change) => ({ name: 'own', changes: [change] })) })
+const leave = (host: string): Change => ({ action: 'leave', host, node: host })
+const start = (host: string): Change => ({ action: 'start', host })
+const stopped = (name: string): Host => ({ name, is: 'stopped' })
+
+describe('a reset', () => {
+  const reset = (hosts: string[], foreign: string[], force = false) =>
+    plan(
+      cluster(['s1', 'a1']),
+      { action: 'wipe', exempt: 'a reset' },
+      { hosts, force, reset: { foreign, externalDatabase: false } },
+    )
+
+  it('of all hosts is allowed', () => {
+    expect(reset(['s1', 'a1'], [])).toMatchObject({ problems: [], warnings: [] })
+  })
+
+  it.each([
+    [['s1'], [], 'destroys the datastore of the nodes that --limit excludes: a1'],
+    [['a1'], [], 'a1: still a node of the remaining cluster'],
+    [['s1', 'a1'], ['a1'], 'a1: a node of another cluster'],
+  ])('of %j with the foreign hosts %j needs force', (hosts, foreign, cause) => {
+    const named = [expect.stringContaining(cause)]
+    const { problems, reasons } = reset(hosts, foreign)
+    expect([problems, asMessages(reasons)]).toEqual([named, named])
+    expect(reset(hosts, foreign, true)).toMatchObject({ problems: [], warnings: named })
+  })
+})
+
+describe('two of five servers are stopped', () => {
+  const given = cluster(['s1', 's2', 's3', stopped('s4'), stopped('s5')])
+
+  it.each<[string, Change[], string | null]>([
+    ['both start', [start('s4'), start('s5')], null],
+    ['one starts, and one leaves', [start('s4'), leave('s5')], null],
+    ['only one starts', [start('s4')], 's5'],
+    ['only one leaves', [leave('s4')], 's5'],
+    ['one is only configured', [start('s4'), { action: 'configure', host: 's5' }], 's5'],
+  ])('and before the restart of a third, %s', (_title, earlier, needed) => {
+    const { problems } = inTurn(given, ...earlier, { ...restart, host: 's1' })
+    expect(problems.flatMap((text) => /etcd also needs (.*), which/.exec(text)?.[1] ?? [])).toEqual(
+      needed ? [needed] : [],
+    )
+  })
+
+  it('and the removal of one needs force', () => {
+    const problems = (force: boolean) => plan(given, { action: 'leave' }, { hosts: ['s4'], force }).problems
+    expect([problems(false), problems(true)]).toEqual([[expect.stringContaining('not working: s5')], []])
+  })
+})
+
+it('the plan reads the volumes if one node leaves and another is replaced', () => {
+  const { spec, state } = cluster(['s1', 'a1', { name: 'a2', is: 'new', node: {} }])
+  const unread = { spec, state: { ...state, volumes: undefined } }
+  expect(inTurn(unread, leave('a1'), { action: 'join', host: 'a2' }).needs).toEqual(['volumes'])
+})
+
+it.each([true, false])('a zonal disk outlives its last node only if nodes will join: %s', (beforeJoins) => {
+  const given = cluster(['s1', 'a1'], { volumes: [{ ...volumeOn('a1'), kind: 'zone' }] })
+  expect(plan(given, { action: 'leave' }, { hosts: ['a1'], beforeJoins }).problems).toHaveLength(beforeJoins ? 0 : 1)
+})
+
+it('the plan shows the warning of a change', () => {
+  const warning = 'it cannot be undone'
+  expect(plan(cluster(['s1']), { action: 'configure', warning })).toMatchObject({
+    warnings: [warning],
+    risks: [warning],
+  })
+})
+
+it.each([true, false])('the plan tells whether the API responds, and whether it converges: %s', (is) => {
+  const given = cluster([is ? 's1' : stopped('s1')])
+  expect(plan(given, { action: 'none' }, { converges: is })).toMatchObject({ answers: is, converges: is })
+})
