@@ -13,7 +13,7 @@ export default {
   concurrency: 1,
   // A constant of a module needs all tests in a new process for each mutant.
   ignoreStatic: true,
-  timeoutMS: 60_000,
+  timeoutMS: 30_000,
   dryRunTimeoutMinutes: 30,
   // Stryker would read tsconfig.json with an API that TypeScript 7 lacks.
   tsconfigFile: 'none',
