@@ -44,7 +44,11 @@ function fingerprint(edit: Edit) {
       loadedFiles: paths('playbook', 'template'),
       taskFiles: paths('manifest', 'tokenFile', 'missing', '.'),
     },
-    { inventories: paths('inventory'), limit, extraVars: new Map(Object.entries(variables)) } as unknown as AppOptions,
+    {
+      inventories: paths('inventory'),
+      limit,
+      extraVars: new Map(Object.entries(variables)),
+    } as unknown as AppOptions,
     cwd,
   )
 }
@@ -84,6 +88,8 @@ describe.each([approved.key, undefined])('a saved plan with the key %s', (key) =
   })
 
   it('compares secrets only with a key', () => {
-    expect(differences({ tokenFile: 'second', ...variables({ db_password: 'second' }) })).toHaveLength(key ? 2 : 0)
+    expect(differences({ tokenFile: 'second', ...variables({ db_password: 'second' }) })).toHaveLength(
+      key ? 2 : 0,
+    )
   })
 })

@@ -92,7 +92,11 @@ it.each<[string, Scene, number]>([
   ['tsplay plan', { options: { review: 'show' } }, 0],
   ['a plan without changes', { first: { steps: [] } }, 0],
   ['a failed check', { first: { exitCode: 2 }, options: yes }, 2],
-  ['a failed check that has named the cluster', { first: { exitCode: 2 }, options: { ...yes, ...byName } }, 2],
+  [
+    'a failed check that has named the cluster',
+    { first: { exitCode: 2 }, options: { ...yes, ...byName } },
+    2,
+  ],
   ['a check with an unreachable host', { first: { exitCode: 4 }, options: yes }, 4],
   ['another step in the second check', { second: { steps: ['Remove a2'] } }, 3],
   ['another summary in the second check', { second: { data: 'other' } }, 3],
@@ -154,8 +158,8 @@ describe('--plan', () => {
   it.each([
     [{}, 'there is no file'],
     [{ saved: '{"tsplay_plan": 2}' }, 'is from a newer tsplay'],
-    [{ saved: '{"tsplay_plan": 1}' }, 'is no saved plan'],
-    [{ saved: '{' }, 'is no saved plan'],
+    [{ saved: '{"tsplay_plan": 1}' }, 'is not a saved plan'],
+    [{ saved: '{' }, 'is not a saved plan'],
   ])('is refused with the files %j', async (files, reason) => {
     const planFile = join(temporaryFolder(files), 'saved')
     await expect(review({ options: { ...yes, planFile } })).rejects.toThrow(reason)

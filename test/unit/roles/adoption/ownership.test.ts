@@ -119,8 +119,20 @@ describe('ownerOf', () => {
       'other',
       false,
     ],
-    ['an agent with one empty server and one that is down', [host({}), null], agentJoinedTo('192.0.2.1'), 'this', false],
-    ['an agent with another CA than the one server that is up', [node('b'), null], agentJoinedTo('192.0.2.1'), 'other', false],
+    [
+      'an agent with one empty server and one that is down',
+      [host({}), null],
+      agentJoinedTo('192.0.2.1'),
+      'this',
+      false,
+    ],
+    [
+      'an agent with another CA than the one server that is up',
+      [node('b'), null],
+      agentJoinedTo('192.0.2.1'),
+      'other',
+      false,
+    ],
     [
       'a node with the CA of most servers, which only one of them links',
       [node('x'), node('x'), node('a'), node('b'), node('c', 'a', 'b')],
@@ -167,19 +179,30 @@ describe('ownerOf', () => {
   it.each([
     ['an empty host', host({}), null],
     ['a host with the files of tsplay', host(tsplayFiles()), null],
-    ['a k3s of another installer', host({ [unitPath]: installerUnit('agent') }), expect.stringContaining('did not install')],
+    [
+      'a k3s of another installer',
+      host({ [unitPath]: installerUnit('agent') }),
+      expect.stringContaining('did not install'),
+    ],
   ])('leaves %s alone only with a reason', (_, local, reason) => {
     expect(ownerAmong([node('a')], local).reason).toEqual(reason)
   })
 
   it('leaves a node of k3s alone in an inventory for kubeadm', () => {
-    expect(ownerOf('h', node('a'), findCluster('kubeadm', [], []))).toMatchObject({ state: 'other', removable: false })
+    expect(ownerOf('h', node('a'), findCluster('kubeadm', [], []))).toMatchObject({
+      state: 'other',
+      removable: false,
+    })
   })
 })
 
 it.each([
   ['a node of this cluster', { ...node('a'), hostname: 'web' }, { node: 'web', machine: null, joined: true }],
-  ['a node of another cluster', { ...node('b'), hostname: 'web' }, { node: 'web', machine: null, joined: false }],
+  [
+    'a node of another cluster',
+    { ...node('b'), hostname: 'web' },
+    { node: 'web', machine: null, joined: false },
+  ],
   ['an unreadable host', host({}, [`unreadable ${configPath}`]), null],
   ['a host that is down', null, null],
 ])('the identity of %s', (_, local, identity) => {

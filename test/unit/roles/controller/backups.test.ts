@@ -52,7 +52,13 @@ const [prod, test] = [newCluster(), newCluster()]
 it('prunes only the backups and leftovers of this cluster, also those with a former CA', () => {
   const identity = { ca: 'a'.repeat(32) + 'b'.repeat(32), related: [prod.identity.ca] }
   const leftovers = [stagingName(backupName(1), identity), `.${backupName(1)}.part`]
-  const running = [stagingName(backupName(1), test.identity), `.${backupName(5)}.part`, 'mine.part', `mine.${backupName(1)}.part`, `.${backupName(1)}.part.mine`]
+  const running = [
+    stagingName(backupName(1), test.identity),
+    `.${backupName(5)}.part`,
+    'mine.part',
+    `mine.${backupName(1)}.part`,
+    `.${backupName(1)}.part.mine`,
+  ]
   const directories = [
     ...[prod.identity, test.identity, null, identity, identity].map((each, index) => ({
       name: backupName(index + 1),

@@ -87,16 +87,25 @@ describe('the node to remove', () => {
   })
 
   it('needs a prefix also if that host is down', () => {
-    expect(asMessages(find('a', [unread('a', 'ip-b'), joined('w', 'a')]))).toEqual(problem(/say node\/a or host\/a/))
+    expect(asMessages(find('a', [unread('a', 'ip-b'), joined('w', 'a')]))).toEqual(
+      problem(/say node\/a or host\/a/),
+    )
   })
 
   it('is not found by the name of a node after host/', () => {
-    expect(asMessages(find('host/a', [joined('w', 'a')]))).toEqual(problem(/no host of the inventory is called a/))
+    expect(asMessages(find('host/a', [joined('w', 'a')]))).toEqual(
+      problem(/no host of the inventory is called a/),
+    )
   })
 
   it('has the name from its host after its Node was deleted', () => {
     for (const text of ['w', 'c'])
-      expect(find(text, [joined('w', 'c')])).toMatchObject({ name: 'c', absent: true, ready: false, etcd: false })
+      expect(find(text, [joined('w', 'c')])).toMatchObject({
+        name: 'c',
+        absent: true,
+        ready: false,
+        etcd: false,
+      })
   })
 
   it('is never a node that runs on another machine', () => {

@@ -86,9 +86,18 @@ describe('a removal', () => {
   })
 
   it('of several nodes begins with those that are down, and uses a server that stays', () => {
-    const nodes = [server('s1'), server('s2'), agent('a1', { ready: false, addresses: ['10.0.0.9'] }), agent('a2')]
+    const nodes = [
+      server('s1'),
+      server('s2'),
+      agent('a1', { ready: false, addresses: ['10.0.0.9'] }),
+      agent('a2'),
+    ]
     expect(remove(nodes, ['s1', 'a1'])).toMatchObject({
-      plan: { apiHost: 's2', stopFirst: false, leave: [{ name: 'a1', addresses: ['10.0.0.9'] }, { name: 's1' }] },
+      plan: {
+        apiHost: 's2',
+        stopFirst: false,
+        leave: [{ name: 'a1', addresses: ['10.0.0.9'] }, { name: 's1' }],
+      },
     })
   })
 

@@ -3,7 +3,20 @@ import { entriesOf } from '../../../../roles/kube_addons/lib/plan/ownership.js'
 import { planOf } from '../../../../roles/kube_addons/lib/plan/plan.js'
 import { lineOf, objectOfLine } from '../../../../roles/kube_addons/lib/state/record.js'
 import type { KubeObject } from '../../../../roles/kube_modules/lib/manifest.js'
-import { chart, claim, deletedIn, live, map, ofHelm, plan, release, removalsOf, situationOf, spec, withRecord } from './situations.js'
+import {
+  chart,
+  claim,
+  deletedIn,
+  live,
+  map,
+  ofHelm,
+  plan,
+  release,
+  removalsOf,
+  situationOf,
+  spec,
+  withRecord,
+} from './situations.js'
 
 describe('a namespace takes its objects along', () => {
   const namespace = live('v1 Namespace /shop')
@@ -61,7 +74,12 @@ it('a requested object is ours only if tsplay has created it, or will', () => {
 })
 
 describe('the state of a source', () => {
-  const source = (state: string, ...objects: KubeObject[]) => ({ label: '', namespace: 'shop', state, objects })
+  const source = (state: string, ...objects: KubeObject[]) => ({
+    label: '',
+    namespace: 'shop',
+    state,
+    objects,
+  })
   const namespace = live('v1 Namespace /shop')
 
   it.each([
@@ -175,7 +193,9 @@ it.each([
   ['cluster_manifests', []],
 ])('the manifest db.yaml has a chart with a PVC, and consent to %s deletes %j', (name, expected) => {
   const situation = situationOf([], [chart, release(claim), claim], [], { discard_sources: [name] })
-  expect(deletedIn(withRecord(situation, [{ object: chart, origin: 'db.yaml', ours: true }]))).toEqual(expected)
+  expect(deletedIn(withRecord(situation, [{ object: chart, origin: 'db.yaml', ours: true }]))).toEqual(
+    expected,
+  )
 })
 
 describe('consent to the name of a chart', () => {
@@ -202,5 +222,7 @@ it('a manifest that has become empty is refused', () => {
 })
 
 it('a recorded object that is gone needs no decision', () => {
-  expect(entriesOf(withRecord(situationOf([], []), [{ object: map, uid: 'a', ours: true }])).dropped).toEqual([])
+  expect(entriesOf(withRecord(situationOf([], []), [{ object: map, uid: 'a', ours: true }])).dropped).toEqual(
+    [],
+  )
 })

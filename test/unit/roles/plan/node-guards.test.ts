@@ -64,7 +64,9 @@ it('the plan reads the volumes if one node leaves and another is replaced', () =
 
 it.each([true, false])('a zonal disk outlives its last node only if nodes will join: %s', (beforeJoins) => {
   const given = cluster(['s1', 'a1'], { volumes: [{ ...volumeOn('a1'), kind: 'zone' }] })
-  expect(plan(given, { action: 'leave' }, { hosts: ['a1'], beforeJoins }).problems).toHaveLength(beforeJoins ? 0 : 1)
+  expect(plan(given, { action: 'leave' }, { hosts: ['a1'], beforeJoins }).problems).toHaveLength(
+    beforeJoins ? 0 : 1,
+  )
 })
 
 it('the plan shows the warning of a change', () => {

@@ -75,7 +75,9 @@ describe('an object whose creation is not recorded', () => {
     [[lineOf(map)], false],
   ])('is in a file that has found %j, and is ours: %s', (found, ours) => {
     const contents = [{ name: 'shop.yaml', former: [map], found }]
-    expect(entriesOf(situationOf([], [map, addon('shop')], [], { contents })).dropped).toMatchObject([{ ours }])
+    expect(entriesOf(situationOf([], [map, addon('shop')], [], { contents })).dropped).toMatchObject([
+      { ours },
+    ])
   })
 })
 
@@ -86,7 +88,13 @@ describe('a requested object', () => {
     ['a new HelmChart', chart, [], [], true],
     ['a new HelmChart for an existing release', chart, [release()], [], false],
     ['an object of our chart', map, [rendered, chart, release(map)], [{ object: chart, ours: true }], true],
-    ['an object of a found chart', map, [rendered, chart, release(map)], [{ object: chart, ours: false }], false],
+    [
+      'an object of a found chart',
+      map,
+      [rendered, chart, release(map)],
+      [{ object: chart, ours: false }],
+      false,
+    ],
     [
       'an object of a release with the name of our Service',
       map,
@@ -95,7 +103,13 @@ describe('a requested object', () => {
       false,
     ],
     ['a HelmChartConfig with only our policy', config({}), [config(policy)], [], true],
-    ['the same, recorded as found', config({}), [config(policy)], [{ object: config({}), ours: false }], false],
+    [
+      'the same, recorded as found',
+      config({}),
+      [config(policy)],
+      [{ object: config({}), ours: false }],
+      false,
+    ],
     ['a first HelmChartConfig that the record lacks', config({}), [firstConfig], [], false],
   ])('%s', (_title, wanted, existing, entries, ours) => {
     const { requested } = entriesOf(withRecord(situationOf([], existing, [wanted]), entries))

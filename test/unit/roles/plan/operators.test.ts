@@ -32,7 +32,12 @@ describe('an operator that has left the inventory', () => {
 
   it.each<[string, KubeObject[], KubeObject[], KubeObject[]]>([
     ['for an object that is being deleted', [writer, marked(disk, { deletionTimestamp: 'now' })], [crd], []],
-    ['if another tool manages only one of its workloads', [writer, marked(workload(), ofKapp)], [crd, disk], []],
+    [
+      'if another tool manages only one of its workloads',
+      [writer, marked(workload(), ofKapp)],
+      [crd, disk],
+      [],
+    ],
     ['if its successor only reads', [writer], [crd, disk], [role('next', ['get']), workload()]],
     ['if its successor has no workload', [writer], [crd, disk], [role('next', ['*'])]],
     [
@@ -131,7 +136,10 @@ it('an operator with state: absent goes, and the plan names the objects that los
 describe('the chart of an operator', () => {
   const installed = (objects: KubeObject[], others: KubeObject[], args = {}) => {
     const parts = [manager, writer, ...objects].map((object) =>
-      marked(object, { ...object.metadata, annotations: { ...ofHelm.annotations, ...object.metadata.annotations } }),
+      marked(object, {
+        ...object.metadata,
+        annotations: { ...ofHelm.annotations, ...object.metadata.annotations },
+      }),
     )
     return situationOf([chart], [release(...parts), ...parts, crd, ...others], [], args)
   }
@@ -147,7 +155,11 @@ describe('the chart of an operator', () => {
     ['no new chart', [], []],
     ['an unchecked chart', [step(undefined)], []],
     ['an unrelated chart', [step({ objects: [map] })], []],
-    ['no upgrade of a chart that controls its CRDs', [{ ...step({ objects: [role('next', ['*']), workload()] }), state: 'policy' }], []],
+    [
+      'no upgrade of a chart that controls its CRDs',
+      [{ ...step({ objects: [role('next', ['*']), workload()] }), state: 'policy' }],
+      [],
+    ],
     ['a chart that never mentions its CRDs', [step({ mentions })], []],
     ['a chart that is not rendered', [step({})], [{ needsSuccessor: true }]],
     [

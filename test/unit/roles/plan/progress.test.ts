@@ -2,14 +2,22 @@ import { describe, expect, it } from 'vitest'
 import { uidOf } from '../../../../roles/kube_addons/lib/kinds.js'
 import { entriesOf } from '../../../../roles/kube_addons/lib/plan/ownership.js'
 import type { Plan } from '../../../../roles/kube_addons/lib/plan/plan.js'
-import { confirmedDeletions, droppedIn, interimEntries } from '../../../../roles/kube_addons/lib/plan/progress.js'
+import {
+  confirmedDeletions,
+  droppedIn,
+  interimEntries,
+} from '../../../../roles/kube_addons/lib/plan/progress.js'
 import type { Deletion } from '../../../../roles/kube_addons/lib/plan/removal/decide.js'
 import { lineOf } from '../../../../roles/kube_addons/lib/state/record.js'
 import type { KubeObject } from '../../../../roles/kube_modules/lib/manifest.js'
 import { chart, claim, live, map, plan, release, situationOf } from './situations.js'
 
 describe('after the writes, a run', () => {
-  const of = (object: KubeObject, more: Partial<Deletion> = {}): Deletion => ({ live: object, losses: [], ...more })
+  const of = (object: KubeObject, more: Partial<Deletion> = {}): Deletion => ({
+    live: object,
+    losses: [],
+    ...more,
+  })
   const absent = of(claim, { isExplicit: true })
   const instance = of(live('lab.example/v1 Disk shop/a'), { operator: 'chart shop/db' })
   const recreated = live(lineOf(map), {}, { uid: 'another' })
@@ -19,9 +27,24 @@ describe('after the writes, a run', () => {
     ['keeps what is no longer due', [of(map)], [], []],
     ['keeps an object that was created again', [of(map)], [of(recreated)], []],
     ['keeps an absent object that the plan lacks', [], [absent], []],
-    ['deletes with the listed losses', [of(chart, { losses: ['a', 'b'] })], [of(chart, { losses: ['a'] })], [chart]],
-    ['keeps an object with a further loss', [of(chart, { losses: ['a'] })], [of(chart, { losses: ['a', 'b'] })], []],
-    ['deletes an operator with its objects', [instance, of(chart)], [instance, of(chart)], [instance.live, chart]],
+    [
+      'deletes with the listed losses',
+      [of(chart, { losses: ['a', 'b'] })],
+      [of(chart, { losses: ['a'] })],
+      [chart],
+    ],
+    [
+      'keeps an object with a further loss',
+      [of(chart, { losses: ['a'] })],
+      [of(chart, { losses: ['a', 'b'] })],
+      [],
+    ],
+    [
+      'deletes an operator with its objects',
+      [instance, of(chart)],
+      [instance, of(chart)],
+      [instance.live, chart],
+    ],
     ['keeps an operator for a new object', [of(chart), absent], [instance, of(chart), absent], [claim]],
   ])('%s', (_title, deleted: readonly Deletion[], due, expected) => {
     expect(confirmedDeletions({ deleted } as Plan, due, true)).toEqual(expected)
@@ -34,18 +57,30 @@ describe('after the writes, a run', () => {
 })
 
 describe('the record during a run', () => {
-  const kept = live('v1 PersistentVolumeClaim shop/kept', {}, { annotations: { 'helm.sh/resource-policy': 'keep' } })
+  const kept = live(
+    'v1 PersistentVolumeClaim shop/kept',
+    {},
+    { annotations: { 'helm.sh/resource-policy': 'keep' } },
+  )
   const others = [chart, release(claim, kept, map), claim, kept, map]
   const interim = (ours: KubeObject[], more: Partial<Plan>) => {
     const situation = situationOf(ours, others, [chart, map])
     const planned = { ...plan([], []), entries: entriesOf(situation), ...more }
-    return interimEntries(situation.cluster, planned).map((entry) => [entry.object.metadata.name, entry.ours, entry.uid])
+    return interimEntries(situation.cluster, planned).map((entry) => [
+      entry.object.metadata.name,
+      entry.ours,
+      entry.uid,
+    ])
   }
   const found = ['web', false, uidOf(map)]
   const protects = [claim, kept, map]
 
   it('claims the protected objects of our chart, except kept and found ones', () => {
-    expect(interim([chart], { protects })).toEqual([['db', true, uidOf(chart)], found, ['data', true, uidOf(claim)]])
+    expect(interim([chart], { protects })).toEqual([
+      ['db', true, uidOf(chart)],
+      found,
+      ['data', true, uidOf(claim)],
+    ])
   })
 
   it('claims no object of a found chart', () => {
@@ -53,7 +88,10 @@ describe('the record during a run', () => {
   })
 
   it('has no UID for a chart that is installed again', () => {
-    expect(interim([chart], { replaced: [{ live: chart, losses: [] }] })).toEqual([['db', true, undefined], found])
+    expect(interim([chart], { replaced: [{ live: chart, losses: [] }] })).toEqual([
+      ['db', true, undefined],
+      found,
+    ])
   })
 })
 

@@ -8,7 +8,12 @@ import { planRemovals } from '../../../../roles/kube_addons/lib/plan/removals.js
 import type { Situation } from '../../../../roles/kube_addons/lib/plan/situation.js'
 import { plannedObjects } from '../../../../roles/kube_addons/lib/plan/text.js'
 import { Cluster } from '../../../../roles/kube_addons/lib/state/cluster.js'
-import { type Entry, objectOfLine, readRecord, recordObject } from '../../../../roles/kube_addons/lib/state/record.js'
+import {
+  type Entry,
+  objectOfLine,
+  readRecord,
+  recordObject,
+} from '../../../../roles/kube_addons/lib/state/record.js'
 import type { KubeObject } from '../../../../roles/kube_modules/lib/manifest.js'
 
 export function live(line: string, fields: object = {}, metadata: object = {}): KubeObject {
@@ -54,7 +59,10 @@ export function situationOf(
 /** Replaces the record. It is half a year older than the objects of `live`. */
 export function withRecord(situation: Situation, entries: Entry[], files: string[] = []): Situation {
   const metadata = { name: 'tsplay-addons', creationTimestamp: '2025-07-01T00:00:00Z' }
-  return { ...situation, record: readRecord(JSON.stringify({ ...recordObject({ entries, files }), metadata })) }
+  return {
+    ...situation,
+    record: readRecord(JSON.stringify({ ...recordObject({ entries, files }), metadata })),
+  }
 }
 
 export const removalsOf = (situation: Situation, steps: ChartStep[] = []) =>
