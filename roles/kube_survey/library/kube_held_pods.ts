@@ -25,7 +25,9 @@ export const kubeHeldPods = defineModule({
   async probe(host, args) {
     const values = { kubectl: kubectlLine(args.kubectl), limit: `${Math.ceil(args.timeout)}s` }
     const get = (kind: string, format: string) =>
-      independentReads(host).query(script({ ...values, kind, format }, { timeoutMs: (args.timeout + 30) * 1000 }))
+      independentReads(host).query(
+        script({ ...values, kind, format }, { timeoutMs: (args.timeout + 30) * 1000 }),
+      )
     const [budgets, pods] = await Promise.all([
       get('poddisruptionbudgets', 'json'),
       get('pods', `jsonpath=${podColumns}`),
