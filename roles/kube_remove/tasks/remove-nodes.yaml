@@ -70,7 +70,7 @@
       changed_when: ansible_check_mode || /^changed/m.test(kube_leaving_stopped.stdout ?? '')
       register: kube_leaving_stopped
 
-    # For k3s, this runs k3s_distribution/files/remove.sh on a remaining server.
+    # A remaining server runs tasks/leave.yaml of the distribution's role.
     - name: Delete the Nodes, with their etcd members and node passwords
       include_role: { name: kube_distribution, tasks_from: leave }
   always:

@@ -12,6 +12,6 @@
     - name: Name the step
       set_fact: { tsplay_step: [wipe, <%= inventory_hostname %>] }
 
-    # This is the role k3s_reset or kubeadm_reset.
+    # This runs the same role as tsplay reset.
     - name: Reset the host
       include_role: { name: kube_distribution, tasks_from: wipe }
