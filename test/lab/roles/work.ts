@@ -2,7 +2,7 @@ import { vi } from 'vitest'
 import { HostConnection } from '../../../runner/transport/session/connection.js'
 import { type PlayResult, playWatched, root } from './play.js'
 
-/** Counters for the work of a run. All are deterministic except `roundTrips`, which varies slightly with response timing. */
+/** Counters for the work of a run. They do not depend on the speed of the hosts. */
 interface WorkCounts {
   /** The number of role and playbook files that the run loads, excluding TypeScript files. */
   readonly files: number
@@ -16,6 +16,28 @@ interface WorkCounts {
   readonly roundTrips: number
 }
 
+/**
+ * Returns a function that holds replies until all scripts have ended, and then releases them in the order of their scripts.
+ * An early reply would split the scripts that are sent together into two round trips.
+ */
+function createLockstep() {
+  const held: (() => void)[] = []
+  let running = 0
+  let timer: NodeJS.Timeout | undefined
+  const release = (): void => {
+    for (const resolve of held.splice(0)) resolve()
+  }
+  return async <T>(reply: Promise<T>): Promise<T> => {
+    clearTimeout(timer)
+    running++
+    const released = new Promise<void>((resolve) => held.push(resolve))
+    await Promise.allSettled([reply])
+    if (--running === 0) timer = setTimeout(release, 50)
+    await released
+    return reply
+  }
+}
+
 /** Runs a shipped playbook and counts its work. */
 export async function playCounted(
   inventory: string,
@@ -23,6 +45,7 @@ export async function playCounted(
 ): Promise<PlayResult & { work: WorkCounts }> {
   const hosts = new Map<HostConnection, { pending: number; roundTrips: number }>()
   const { run } = HostConnection.prototype
+  const inLockstep = createLockstep()
   let scripts = 0
   let kubectl = 0
   const spy = vi.spyOn(HostConnection.prototype, 'run').mockImplementation(function (
@@ -34,7 +57,7 @@ export async function playCounted(
     scripts++
     if (Object.values(args[0].vars ?? {}).some((value) => String(value).includes("'kubectl'"))) kubectl++
     if (host.pending++ === 0) host.roundTrips++
-    return run.apply(this, args).finally(() => host.pending--)
+    return inLockstep(run.apply(this, args)).finally(() => host.pending--)
   })
   const files = new Set<string>()
   const onRead = (path: string): void => {
