@@ -1,8 +1,8 @@
 import { spawn, spawnSync } from 'node:child_process'
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { readProgram } from '../../scripts/bundle/built-program.js'
 import { openLab } from '../lab/lab.js'
 import { ourLabDir } from '../lab/ours.js'
@@ -78,6 +78,25 @@ describe('the installed command', () => {
     const ran = run('-i', inventory('good', { ansible_ssh_private_key_file: key }), 'play.yaml', '-v')
     expect(ran.text).toContain('work  ok=1')
     expect(ran.status).toBe(0)
+  })
+
+  it('refuses a saved plan after an edit of a bundled role', () => {
+    const path = inventory('local', { ansible_connection: 'local' })
+    const [playbook, page] = [join(dir, 'apply.yaml'), join(dir, 'page')]
+    const script = join(dir, 'prefix/lib/node_modules/tsplay/roles/k3s_reset/files/reset/50-files.sh')
+    const original = readFileSync(script, 'utf8')
+    writeFileSync(playbook, `- { hosts: all, tasks: [copy: { content: one, dest: ${page} }] }\n`)
+    onTestFinished(() => rmSync(playbook))
+    expect(run('plan', '-i', path, '--out', 'plan.json').status).toBe(0)
+
+    writeFileSync(script, `${original}# edited\n`)
+    const refused = run('apply', '-i', path, '--plan', 'plan.json')
+    writeFileSync(script, original)
+    expect(refused.text).toContain('different: the roles and playbooks of tsplay')
+    expect(existsSync(page)).toBe(false)
+
+    expect(run('apply', '-i', path, '--plan', 'plan.json').status).toBe(0)
+    expect(readFileSync(page, 'utf8')).toBe('one')
   })
 
   it('tolerates a closed pipe', () => {
