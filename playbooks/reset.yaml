@@ -7,6 +7,7 @@
   options:
     confirm: { type: str, prompted: true, description: 'the name of the cluster, instead of the question' }
     force: { type: bool, flag: force-reset, description: 'also reset hosts that the remaining nodes need, or that belong to another cluster' }
+  # Not `confirm`: the second play asks, so that the question also comes when the file runs as a playbook.
   plan: show
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>

@@ -41,7 +41,7 @@
     - import_role: { name: kube_remove, tasks_from: update-firewall }
       when: kubeMembersChange({ kube_joining, kube_removed_nodes, kube_former_nodes, hostvars })
 
-# This runs the role of a reset: k3s_reset or kubeadm_reset.
+# This runs the role of a reset: k3s_reset or kubeadm_reset. A host that is down loses its node, but is not reset.
 - name: Uninstall Kubernetes from former nodes
   hosts: <%= kube_former_nodes %>
   become: true

@@ -14,6 +14,8 @@
   include_tasks: bootstrap.yaml
   when: k3s_join_token_ttl !== null
 
-# k3s_service/tasks/change.yaml runs the steps of apply.yaml. Then kube_rolling/tasks/wait.yaml asks a server until the Node is Ready.
+# In k3s_service, main.yaml calls change.yaml, which runs the steps of apply.yaml: write config.yaml and k3s_fixed_files (the unit, its
+# environment, and the labels for registration), and start k3s. Then kube_rolling/tasks/wait.yaml asks a server until the Node is Ready.
+# Last, k3s_scripts installs k3s-killall.sh and the uninstall script.
 - name: Write config.yaml, start k3s, and wait until the node is Ready
   import_role: { name: k3s_service }

@@ -88,7 +88,7 @@ export interface PortSettings {
 
 /**
  * Returns the ports that k3s listens on. Preflight checks that they are free, and the firewall opens each to the hosts in `from`.
- * See https://docs.k3s.io/installation/requirements#networking
+ * Users open other ports with `firewall_between_nodes`. See https://docs.k3s.io/installation/requirements#networking
  */
 export function listenersOf(kind: NodeKind, settings: PortSettings): readonly Listener[] {
   const { api, loadBalancer, registry } = settings

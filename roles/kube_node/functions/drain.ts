@@ -6,7 +6,8 @@ import { isSeenDown } from 'tsplay/roles/kube_node/lib/readiness.js'
 import type { State } from 'tsplay/roles/kube_state/lib/state.js'
 import type { Params } from '../interface.js'
 
-// The input keys k3s_drain and k3s_drain_timeout keep their old names, because users' copies of older roles call these functions.
+// The input k3s_drain is kube_drain: the user's cluster_drain with defaults. k3s_drain_timeout is cluster_drain_timeout.
+// Both keep their old names, because users' copies of older roles call these functions.
 
 const withTimeout = (options: object, timeout: number | string | null): object =>
   timeout === null ? options : { ...options, timeout: Number(timeout) }

@@ -82,15 +82,15 @@ END
 
 # Prints the paths that exist. A directory that contains a disk or one of the links is replaced by its entries. A disk or link
 # at `storage`, and a link at `snapshots` or `images`, holds the user's data, and is not emptied.
-existing() {
+deletable() {
   for path; do
     case $path in */lost+found) continue ;; esac
     if [ -L "$path" ] && contains_link "$path"; then
       case $path in */storage | */snapshots | */images) continue ;; esac
-      if (is_shared_target "$path"); then (existing "$path"/* "$path"/.[!.]* "$path"/..?*) | if_requested linked
-      else (existing "$path"/* "$path"/.[!.]* "$path"/..?*); fi
+      if (is_shared_target "$path"); then (deletable "$path"/* "$path"/.[!.]* "$path"/..?*) | if_requested linked
+      else (deletable "$path"/* "$path"/.[!.]* "$path"/..?*); fi
     elif contains_link "$path" || contains_mount "$path" "$disks"; then
-      [ "$(resolve_path "$path")" = "$real_data/storage" ] || (existing "$path"/* "$path"/.[!.]* "$path"/..?*)
+      [ "$(resolve_path "$path")" = "$real_data/storage" ] || (deletable "$path"/* "$path"/.[!.]* "$path"/..?*)
     elif [ -e "$path" ] || [ -L "$path" ]; then printf '%s\n' "$path"; fi
   done
 }
