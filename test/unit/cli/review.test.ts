@@ -5,6 +5,7 @@ import type { AppOptions } from '../../../runner/app/options/options.js'
 import { emptyOutline } from '../../../runner/app/plan/complete-plan.js'
 import type { Loaded } from '../../../runner/app/plan/predict.js'
 import { runReviewed } from '../../../runner/app/plan/review.js'
+import type { ProcessContext } from '../../../runner/app/process-context.js'
 import { Interrupted } from '../../../runner/errors.js'
 import { createRedactor } from '../../../runner/secrets/redact.js'
 import { temporaryFolder } from '../../support/playbook.js'
@@ -29,6 +30,7 @@ interface Scene {
 async function review({ first = {}, second = first, answer = 'yes', editsWhileAsked, options }: Scene) {
   const cwd = temporaryFolder({ manifest: 'old' })
   const [checks, real]: [AppOptions[], AppOptions[]] = [[], []]
+  const contexts: ProcessContext[] = []
   const loaded: Loaded = {
     files: [],
     editedFiles: () => (editsWhileAsked === 'playbook' ? ['apply.yaml'] : []),
@@ -36,7 +38,8 @@ async function review({ first = {}, second = first, answer = 'yes', editsWhileAs
       listener(join(cwd, 'manifest'))
       return () => undefined
     },
-    async run(given, _context, intercept) {
+    async run(given, context, intercept) {
+      contexts.push(context)
       ;(given.check ? checks : real).push(given)
       const { steps = ['Remove a1'], exitCode = 0, data } = checks.length === 1 ? first : second
       const outline = { ...emptyOutline, steps: steps.map((text) => ({ text })) }
@@ -65,7 +68,7 @@ async function review({ first = {}, second = first, answer = 'yes', editsWhileAs
       ...{ stop: stop.signal, abort: stop.signal, interrupt: () => stop.abort() },
     },
   )
-  return { code, checks, real }
+  return { code, checks, real, contexts, stop }
 }
 
 const byName = { asksForName: true }
@@ -113,6 +116,12 @@ it.each([
 ] as const)('with the review %s, the last check locks the hosts', async (kind, locks) => {
   const { checks } = await review({ options: { review: kind } })
   expect(checks.map(({ locksFirst }) => locksFirst)).toEqual(locks)
+})
+
+it('Ctrl-C reaches both checks and the real run', async () => {
+  const { contexts, stop } = await review({})
+  stop.abort()
+  expect(contexts.map((context) => context.stop.aborted)).toEqual([true, true, true])
 })
 
 describe('the real run', () => {

@@ -106,9 +106,10 @@ it('gives backups of the same second different names', () => {
 })
 
 it('restores a backup unasked into its own cluster, or into one that was built again', () => {
-  const origin = { identity: prod.identity, inventory: 'prod', addresses: ['192.0.2.1'] }
+  const origin = { identity: prod.identity, inventory: 'prod', addresses: ['192.0.2.1', '192.0.2.3'] }
   const other = { identity: test.identity, inventory: 'test', addresses: ['192.0.2.2'] }
   expect(originProblem(origin, other)).toContain('-e other_cluster=true')
+  expect(originProblem(origin, { ...other, addresses: ['192.0.2.2', '192.0.2.3'] })).toBeNull()
   expect(originProblem(null, other)).toBeNull()
   for (const [key, value] of Object.entries(origin))
     expect(originProblem(origin, { ...other, [key]: value }), key).toBeNull()

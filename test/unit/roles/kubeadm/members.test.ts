@@ -35,6 +35,23 @@ it('finds the member of a server with a new address by its name', async () => {
   expect([spareProblem(list, { name: 's2', addresses: [] }), list.stopped]).toEqual([undefined, false])
 })
 
+it('asks each member that has started for its own health', async () => {
+  const url = 'https://192.0.2.11:2379'
+  const members = [
+    { ID: '1', name: 's1', peerURLs: ['https://192.0.2.11:2380'], clientURLs: [url] },
+    { ID: '2', peerURLs: ['https://192.0.2.12:2380'] },
+  ]
+  const answer = (script: unknown) =>
+    JSON.stringify(script).includes(url)
+      ? `${url} {"health":"true"}{"etcdserver":"3.6.4"}`
+      : JSON.stringify({ members })
+  const host = { query: async (script: unknown) => ({ stdout: Buffer.from(answer(script)) }) }
+  expect((await readMembers(host as unknown as ApplyHost, 10)).members).toMatchObject([
+    { name: 's1', healthy: true, version: '3.6.4' },
+    { name: '', healthy: false, version: null },
+  ])
+})
+
 it('treats an unhealthy member as down when planning a removal, even if its node is Ready', () => {
   const hosts = threeServers.map((name) => ({ ...identity(name), agent: true }))
   const view = viewCluster(

@@ -41,6 +41,11 @@ describe('the host of a node', () => {
     ['is not a new host elsewhere with its host name', [empty('w', 'a')], [null, null]],
     ['is guessed for hosts that are down', [unread('A'), unread('w', 'ip-b')], ['A', 'w']],
     ['is never guessed against an answer', [unread('a', 'ip-a'), joined('w', 'a')], ['w', null]],
+    ['is not another node with its machine ID', [joined('w', 'b', 'x', 'id-a')], [null, 'w']],
+    ['may have a new machine ID', [joined('w', 'a', 'x', 'other')], ['w', null]],
+    ['is not a host with its name that has joined as another', [joined('a', 'c')], [null, null]],
+    ['is not another server at its address', [{ ...joined('w', 'c', 'ip-a'), server: true }], [null, null]],
+    ['may have further addresses', [{ ...unread('w'), addresses: ['alias', 'ip-b'] }], [null, 'w']],
     ['has only one node', [unread('a', 'ip-b')], ['a', null]],
   ])('%s', (_, hosts, expected) => {
     expect(viewOf([node('a'), node('b')], hosts).map(({ host }) => host)).toEqual(expected)
@@ -57,6 +62,8 @@ describe('the record of a node', () => {
     ['names a host that is down', ['w2', 'w1'], [unread('w1'), unread('w2')], ['w2', 'w1']],
     ['counts more than the name of such a host', ['b', 'a'], [unread('a'), unread('b')], ['b', 'a']],
     ['does not count against an answer', ['w1', 'w2'], [joined('w1', 'b'), empty('w2', 'c')], [null, 'w1']],
+    ['counts while other hosts respond', ['w1', 'w2'], [unread('w1'), joined('w2', 'b')], ['w1', 'w2']],
+    ['identifies neither of two nodes of a host', ['w', 'w'], [unread('w')], [null, null]],
     ['does not count for another address', ['w1', 'w2'], [unread('w1', 'new')], [null, null]],
     ['does not count if two nodes name the host', ['w', 'w'], [unread('w', 'ip-b')], [null, 'w']],
   ])('%s', (_, [first, second], hosts, expected) => {
@@ -103,7 +110,9 @@ describe('the node to remove', () => {
       expect(find(text, [joined('w', 'c')])).toMatchObject({
         name: 'c',
         absent: true,
+        cordoned: false,
         ready: false,
+        voter: false,
         etcd: false,
       })
   })
@@ -126,6 +135,7 @@ describe('the node to remove', () => {
 
   it('is unknown for an unreachable host only while some node has no host', () => {
     expect(asMessages(find('w', [unread('w')]))).toEqual(problem(/w cannot be read.*a, b$/))
+    expect(find('w', [unread('w'), joined('v', 'a')], [node('a')])).toMatchObject({ name: 'w', absent: true })
     expect(find('w', [unread('w')], [])).toMatchObject({ absent: true })
   })
 })
@@ -142,7 +152,12 @@ describe('scaling', () => {
       /cannot tell whether b .* w2/,
     )
     expect(problemOf([joined('w1', 'a'), unread('w2')], 2, false)).toBeUndefined()
+    expect(problemOf([unread('a')], 1, true)).toBeUndefined()
     expect(problemOf([joined('w1', 'a'), empty('w2', 'c')], 2, true)).toBeUndefined()
+  })
+
+  it('wipes a leftover whose node is gone', () => {
+    expect(problemOf([joined('w1', 'a'), joined('w2', 'gone')], 1, false)).toBeUndefined()
   })
 
   it('does not wipe a second host of a node as a leftover', () => {
@@ -160,13 +175,17 @@ describe('a reset with --limit', () => {
 
   it('refuses the only server, also while its API is down', () => {
     expect(asMessages(problemOf([s, w], ['s']))).toMatch(
-      /destroys the datastore of the nodes that --limit excludes: b\./,
+      /a reset of s destroys the datastore of the nodes that --limit excludes: b\./,
     )
     expect(asMessages(problemOf([s, w], ['s'], new Map()))).toMatch(/destroys the datastore .*: w\./)
   })
 
   it('accepts the only server if the other hosts are no nodes', () => {
     expect(problemOf([s, unread('spare')], ['s'], answersOf([node('a')]))).toBeUndefined()
+  })
+
+  it('accepts a server without an installation', () => {
+    expect(problemOf([server(empty('s', 'a')), w], ['s'], new Map())).toBeUndefined()
   })
 
   it('refuses a node, and accepts a former one', () => {

@@ -3,7 +3,12 @@ import { beyondSize } from '../../../../roles/kube_remove/lib/pool-sizes.js'
 import { volumeLines } from '../../../../roles/kube_reset/lib/volumes.js'
 import { planScale } from '../../../../roles/kube_scale/lib/scale.js'
 import { meetsAffinity } from '../../../../roles/kube_volumes/lib/affinity.js'
-import { describeVolume, lossCounter, lostVolumes } from '../../../../roles/kube_volumes/lib/loss.js'
+import {
+  describeVolume,
+  lossCounter,
+  lossProblem,
+  lostVolumes,
+} from '../../../../roles/kube_volumes/lib/loss.js'
 import { type PersistentVolume, type Replica, volumesOf } from '../../../../roles/kube_volumes/lib/volumes.js'
 
 const hostname = 'kubernetes.io/hostname'
@@ -99,6 +104,32 @@ describe('a volume with a node affinity', () => {
     expect(lost([selected], ['a'], [node('a', { disk: 'one' }), node('b', { disk: 'one' })])).toHaveLength(1)
   })
 
+  it.each([
+    ['its affinity', on(hostname, 'gone'), {}],
+    ['its provisioner', on(hostname, 'label'), { 'local.path.provisioner/selected-node': 'gone' }],
+  ])('stays on the deleted node that %s names', (_, spec, annotations) => {
+    expect(lost([pv('orders', spec, 'Bound', annotations)], ['gone'])).toEqual(['shop/orders on gone'])
+  })
+
+  it.each(['2026-01-01T00:00:00Z', '2026-02-01T00:00:00Z'])(
+    'and a directory is lost with its node of %s, although its zone has a later one',
+    (created) => {
+      const nodes = [
+        node('a', { [zone]: 'x' }, { created }),
+        node('b', { [zone]: 'x' }, { created: '2026-03-01T00:00:00Z' }),
+      ]
+      const volume = pv('orders', { local: { path: '/data' }, ...on(zone, 'x') })
+      expect(lost([volume], ['a'], nodes)).toEqual(['shop/orders on a'])
+    },
+  )
+
+  it('is a reason to refuse only if it is lost', () => {
+    expect(lossProblem(volumesOf([local('orders', 'a')], [], abc))).toContain(
+      'would be lost: shop/orders on a',
+    )
+    expect(lossProblem([])).toBeUndefined()
+  })
+
   it('for a zone is lost with the last node of the zone', () => {
     const nodes = [
       node('a', { [zone]: 'x' }),
@@ -128,6 +159,14 @@ describe('a volume of Longhorn', () => {
       count,
     )
   })
+
+  it.each([
+    ['is not kept by the replica of another volume', 'a', 'shop/media (Longhorn) on a'],
+    ['counts without a PersistentVolume', 'b', 'other (no PVC) (Longhorn) on b'],
+  ])('%s', (_, leaving, expected) => {
+    const replicas = [replica('a'), replica('b', { volumeName: 'other' })]
+    expect(lost([longhorn], [leaving], abc, replicas)).toEqual([expected])
+  })
 })
 
 describe('scaling down', () => {
@@ -140,6 +179,15 @@ describe('scaling down', () => {
     const losses = lossesOf([local('orders', 'c')])
     expect(planScale({ nodes, candidates, replicas: 2, losses }).leave).toEqual(['host-b'])
     expect(beyondSize([['pool', 1]], { pool: candidates }, candidates, losses)).toEqual(['host-a', 'host-b'])
+  })
+
+  it('loses no further volume after a loss in another pool', () => {
+    const losses = lossesOf([local('logs', 'a'), local('orders', 'c')])
+    const groups = { old: ['host-a'], pool: ['host-b', 'host-c'] }
+    expect(beyondSize(Object.entries({ old: 0, pool: 1 }), groups, candidates, losses)).toEqual([
+      'host-a',
+      'host-b',
+    ])
   })
 
   it('leaves one replica of Longhorn', () => {

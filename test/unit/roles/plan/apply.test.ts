@@ -3,7 +3,11 @@ import { readRecord, recordText } from '../../../../roles/kube_cluster/lib/node-
 import { markChanges } from '../../../../roles/kube_node/lib/marks.js'
 import { kubePlanSummary } from '../../../../roles/kube_plan/functions/plan.js'
 import { planOf } from '../../../../roles/kube_plan/lib/plan.js'
-import { kubeFormerHosts, kubeLastRemoval } from '../../../../roles/kube_prune/functions/prune.js'
+import {
+  kubeDeadNodes,
+  kubeFormerHosts,
+  kubeLastRemoval,
+} from '../../../../roles/kube_prune/functions/prune.js'
 import { type DepartureRequest, planDepartures } from '../../../../roles/kube_prune/lib/departures.js'
 import type { Change } from '../../../../roles/kube_state/lib/request.js'
 import { inventoryHosts } from '../../../../roles/kube_state/lib/state.js'
@@ -136,6 +140,41 @@ describe('nodes that left the inventory', () => {
     ])
   })
 
+  const withNode = (more: object) => ({ ...plan(), departed: [{ ...plan().departed[0]!, ...more }] })
+
+  it.each<[string, object | null, object[]]>([
+    ['is missing', null, []],
+    ['names the host of another node', { host: 's1' }, []],
+    ['names a host in another group', { host: 'db' }, [{ name: 'db', groups: ['agent'] }]],
+    [
+      'has a port and no user',
+      { port: 2222, user: null },
+      [{ name: 'a2', groups: ['agent'], ansible_host: 'a2.example', ansible_port: 2222 }],
+    ],
+  ])('have a login that %s', (_title, edit, added) => {
+    const departures = withNode({ login: edit && { ...originOf('a2').login, ...edit } })
+    expect(kubeFormerHosts(departures, ['s1'], { all: ['s1', 'db'] }, ['server', 'agent'])).toEqual(added)
+  })
+
+  it.each([
+    [true, [], ['node/a2']],
+    [false, ['a2'], []],
+  ])('without a host and with Ready %s, %j leave first and %j last', (ready, first, last) => {
+    const departures = withNode({ ready, login: null })
+    expect([kubeDeadNodes(departures), kubeLastRemoval(departures, [s1!], [], 'k3s').names]).toEqual([
+      first,
+      last,
+    ])
+  })
+
+  it.each([
+    ['the record does not name', 'copy', ['copy']],
+    ['is still in the inventory', 'a2', []],
+  ])('are not wiped from a host that %s', (_title, name, added) => {
+    const host = { ...a2!, name, identity: { node: 'a2', machine: 'm2', joined: true } }
+    expect(kubeLastRemoval(plan(), [host], added, 'k3s')).toMatchObject({ names: ['node/a2'], confirmed: [] })
+  })
+
   it.each([
     ['the node', { node: 'a2', machine: 'm2', joined: true }, true],
     ['unreachable', null, false],
@@ -169,7 +208,9 @@ describe('an approved plan', () => {
     [{ action: 'wipe', host: 'a1' }, false],
   ])('%j is allowed: %s', (change, isAllowed) => {
     const { problems } = planOf(spec, state, { phases: [{ name: 'own', changes: [change] }], approved })
-    expect(problems).toEqual(isAllowed ? [] : [expect.stringContaining('the approved plan lacks')])
+    expect(problems).toEqual(
+      isAllowed ? [] : [expect.stringContaining(`the approved plan lacks (${change.action} ${change.host})`)],
+    )
   })
 })
 

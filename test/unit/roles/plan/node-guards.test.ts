@@ -81,3 +81,56 @@ it.each([true, false])('the plan tells whether the API responds, and whether it 
   const given = cluster([is ? 's1' : stopped('s1')])
   expect(plan(given, { action: 'none' }, { converges: is })).toMatchObject({ answers: is, converges: is })
 })
+
+describe('a host that differs from the inventory', () => {
+  const exempt = 'it has its own rule'
+
+  it.each<[Omit<Change, 'host'>, boolean]>([
+    [{ action: 'wipe' }, true],
+    [{ action: 'wipe', exempt }, false],
+    [{ action: 'leave' }, false],
+  ])('by its cluster refuses %j: %s', (change, isRefused) => {
+    const given = cluster(['s1', { name: 'a1', state: { foreign: 'a1 has another CA' } }])
+    expect(plan(given, change, { hosts: ['a1'] }).problems).toEqual(
+      isRefused ? [expect.stringContaining('another CA')] : [],
+    )
+  })
+
+  it.each<[Omit<Change, 'host'>, boolean, boolean]>([
+    [{ action: 'configure' }, true, true],
+    [{ action: 'leave' }, true, false],
+    [{ action: 'wipe' }, true, false],
+    [restart, false, true],
+    [{ ...restart, exempt }, false, false],
+    [{ action: 'configure' }, false, false],
+    [{ action: 'leave', stops: 'pods' }, false, false],
+  ])('by its role refuses %j with converges %s: %s', (change, converges, isRefused) => {
+    const given = cluster(['s1', { name: 'a1', state: { role: 'server' } }])
+    expect(plan(given, change, { hosts: ['a1'], converges }).problems).toEqual(
+      isRefused ? [expect.stringContaining('cannot become an agent')] : [],
+    )
+  })
+})
+
+it('a restore may start the servers that an unfinished one has stopped', () => {
+  const given = cluster([{ name: 's1', state: { restoring: true } }, stopped('s2')])
+  expect(inTurn(given, { action: 'restore', host: 's1' }, start('s2')).problems).toEqual([])
+})
+
+it.each<[string, Host, Change['action']]>([
+  ['the node itself joins again', stopped('a1'), 'join'],
+  ['an empty host with its name does not join', { name: 'a1', is: 'new', node: {} }, 'none'],
+])('the volume of a node is not lost if %s', (_title, host, action) => {
+  const given = cluster(['s1', host], { volumes: [volumeOn('a1')] })
+  expect(inTurn(given, { action, host: 'a1' })).toMatchObject({ problems: [], risks: [] })
+})
+
+it('a removal is no risk to a shared volume, or to replicas on other nodes', () => {
+  const volumes = [{ ...volumeOn(), kind: 'shared' } as const, volumeOn('s1', 'a2')]
+  expect(inTurn(cluster(['s1', 'a1', 'a2'], { volumes }), leave('a1')).risks).toEqual([])
+})
+
+it('the plan knows the node of each host', () => {
+  const given = cluster(['s1', { name: 'a1', state: { node: 'red' }, node: { name: 'red' } }])
+  expect(plan(given, { action: 'none' }).names).toEqual({ s1: 's1', a1: 'red' })
+})

@@ -1,12 +1,13 @@
 import { describe, expect, it } from 'vitest'
 import { recordText } from '../../../../roles/kube_cluster/lib/node-record.js'
+import { planOf } from '../../../../roles/kube_plan/lib/plan.js'
 import { planDepartures } from '../../../../roles/kube_prune/lib/departures.js'
 import { beyondSize } from '../../../../roles/kube_remove/lib/pool-sizes.js'
 import { successorsProblem } from '../../../../roles/kube_scale/lib/replacement.js'
 import { planScale } from '../../../../roles/kube_scale/lib/scale.js'
 import { absencesOf, type SkipRequest, skipProblems } from '../../../../roles/kube_skip/lib/absences.js'
 import { doubtfulFirst } from '../../../../roles/kube_skip/lib/doubt.js'
-import type { Setting } from '../../../../roles/kube_state/lib/request.js'
+import type { Change, Setting } from '../../../../roles/kube_state/lib/request.js'
 import { inventoryHosts } from '../../../../roles/kube_state/lib/state.js'
 import { problemText } from '../../../../runner/problems.js'
 import { cluster, type Given, type Host, plan, release, restart } from './clusters.js'
@@ -127,6 +128,11 @@ describe('the plan', () => {
     },
   )
 
+  it('has no step for a skipped host without a node', () => {
+    const { problems } = plan(skip(cluster(['s1', lost('a1', null)])), { action: 'wipe' }, { hosts: ['a1'] })
+    expect(problems.join()).toContain("a1 does not respond, and the step 'wipe' needs it")
+  })
+
   it('gives its name to no other host', () => {
     const twin = skip(cluster(['s1', lost('a1'), { ...fresh('a2'), state: { node: 'a1' } }]))
     expect(plan(twin, { action: 'join' }, { hosts: ['a2'] }).problems.join()).toContain(
@@ -188,6 +194,41 @@ describe('the plan', () => {
     const risks = (beforeJoins: boolean) =>
       plan(replaced, { action: 'leave' }, { hosts: ['a1'], beforeJoins }).risks
     expect([risks(true).length, risks(false).length]).toEqual([0, 1])
+  })
+
+  const leave: Change = { action: 'leave', host: 'a1', node: 'a1' }
+  const inTurn = (other: Host, changes: Change[], beforeJoins = false) => {
+    const { spec, state } = skip(cluster(['s1', 'a1', lost('a2'), other]))
+    return planOf(spec, state, {
+      phases: changes.map((change) => ({ name: 'own', changes: [change] })),
+      beforeJoins,
+    })
+  }
+  const stopped: Host = { name: 'a3', is: 'stopped' }
+
+  it.each<[string, Host, Change, boolean]>([
+    ['has joined', fresh('a3'), { action: 'join', host: 'a3' }, false],
+    ['has started', stopped, { action: 'start', host: 'a3' }, false],
+    ['was only configured', stopped, { action: 'configure', host: 'a3' }, true],
+    ['has left', { name: 'a3' }, { action: 'leave', host: 'a3', node: 'a3' }, true],
+    ['is a server', fresh('s2'), { action: 'join', host: 's2' }, true],
+  ])('removes an agent after another host that %s', (_, other, earlier, isLast) => {
+    expect(inTurn(other, [earlier, leave]).risks).toEqual(
+      isLast ? [expect.stringContaining('no agent works without a1')] : [],
+    )
+  })
+
+  it('counts neither a stopped agent as about to join, nor a step without downtime as an outage', () => {
+    expect(inTurn(stopped, [leave], true).risks).toEqual([
+      expect.stringContaining('no agent works without a1'),
+    ])
+    expect(inTurn(stopped, [{ action: 'configure', host: 'a1' }]).risks).toEqual([])
+  })
+
+  it('marks that it misses a removal', () => {
+    expect(inTurn(stopped, [{ action: 'start', host: 'a3' }, leave]).skips).toMatchObject([
+      { lacks: 'settings' },
+    ])
   })
 
   it('does not drain the only working node', () => {
