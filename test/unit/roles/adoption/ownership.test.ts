@@ -229,3 +229,8 @@ it('the reset report lists data outside the data directory', () => {
     'the datastore in /old on s1',
   ])
 })
+
+it.each([undefined, ''])('the CA file %j identifies no cluster, unless a CA was replaced', (file) => {
+  const ca = 'a'.repeat(64)
+  expect([readIdentity(file, ''), readIdentity(file, `${ca}\n`)]).toEqual([null, { ca, related: [] }])
+})
