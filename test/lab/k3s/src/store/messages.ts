@@ -31,4 +31,4 @@ export interface Timing {
 }
 
 /** Slow enough for ten hosts on two cores, and fast enough for tests. */
-export const labTiming: Timing = { heartbeatMs: 200, electionMs: 1000, requestMs: 3000 }
+export const labTiming: Timing = { heartbeatMs: 250, electionMs: 1000, requestMs: 3000 }

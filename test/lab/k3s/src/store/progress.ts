@@ -11,6 +11,8 @@ export class Progress {
   /** The sequence number of the latest request that each member has answered. */
   private readonly lastAckedRequest = new Map<string, number>()
   private readonly inFlight = new Set<string>()
+  /** The members that need another request after the one in flight, because a read waits for it. */
+  private readonly due = new Set<string>()
   /** The sequence number of the last request. Timestamps could not order two requests within one millisecond. */
   private lastRequestId = 0
   private recent: Change[] = []
@@ -76,10 +78,12 @@ export class Progress {
    * that this leader was removed or that there is a newer term.
    */
   async replicate(peer: Member, term: number): Promise<RaftReply | undefined> {
+    this.due.add(peer.id)
     if (this.inFlight.has(peer.id)) return undefined
     this.inFlight.add(peer.id)
     try {
       while (this.leading) {
+        this.due.delete(peer.id)
         const requestId = ++this.lastRequestId
         const reply = await this.send(peer, this.nextMessage(peer, term), this.timing.electionMs * 1.5)
         if (reply.removed === true || (!reply.ok && (reply.term ?? 0) > term)) return reply
@@ -88,7 +92,7 @@ export class Progress {
         this.lastAckAt.set(peer.id, Date.now())
         this.lastAckedRequest.set(peer.id, requestId)
         this.matched.set(peer.id, reply.ok ? (reply.rev ?? 0) : -1)
-        if (this.matched.get(peer.id) === this.kv.rev) return undefined
+        if (this.matched.get(peer.id) === this.kv.rev && !this.due.has(peer.id)) return undefined
       }
     } catch {
       // The peer is unreachable. The next tick retries.

@@ -47,7 +47,7 @@ export class Raft {
   start(): void {
     this.resetDeadline()
     if (this.isOnlyVoter()) this.deadline = 0
-    this.timer = setInterval(() => this.tick(), this.timing.heartbeatMs / 2)
+    this.timer = setInterval(() => this.tick(), this.timing.heartbeatMs)
     this.tick()
   }
 
