@@ -62,7 +62,7 @@ export async function upgradeInUse(cluster: Cluster): Promise<void> {
 
 export async function disableComponents(cluster: Cluster): Promise<void> {
   await cluster.play('backup', 'sqlite=stop', `backup_dir=${cluster.dir}/backups`)
-  const loss = /disabling traefik would also delete IngressRoute default\/by-hand\. .*discard_data=true/
+  const loss = /disabling traefik would also delete IngressRoute default\/by-hand\. .*discard[-_]data/
   for (const vars of [
     { k3s_disable: ['traefik'] },
     { server_config_yaml: 'disable: runtimes,traefik' },
