@@ -202,11 +202,14 @@ it('two lost servers of three; then a reset with the API down', async () => {
   await cluster.play('reset', 'confirm=yes')
 })
 
+const variablesOf = (words: string): string[] =>
+  (words.match(/(?<= --)[a-z-]+/g) ?? []).map((flag) => flag.replaceAll('-', '_'))
+
 it('these cases have run the commands of docs/troubleshoot.md', () => {
   const page = readFileSync(join(root, 'docs/troubleshoot.md'), 'utf8')
   const repairs = page.slice(0, page.indexOf('## tsplay cannot connect'))
-  const documented = [...repairs.matchAll(/(?:`|^ *)tsplay ([a-z-]+)((?: -e \w+=[\w,-]+)*)/gm)]
-    .map(([, playbook, words]) => [playbook!, ...(words!.match(/\w+(?==)/g) ?? [])])
+  const documented = [...repairs.matchAll(/(?:`|^ *)tsplay ([a-z-]+)([^`\n]*)/gm)]
+    .map(([, playbook, words]) => [playbook!, ...variablesOf(words!)])
     // The page names apply only to explain `tsplay cluster`.
     .filter(([playbook]) => playbook !== 'apply')
   const missing = documented.filter(

@@ -110,7 +110,7 @@ export async function applyAddons(cluster: AnyCluster): Promise<void> {
   cluster.set({ cluster_charts: undefined, extra_manifests: undefined })
   assert.match(
     await tsplayApply(cluster, '--yes'),
-    /is kept\. To delete it with PersistentVolumeClaim default\/shop/,
+    /is kept\s+To delete it with PersistentVolumeClaim default\/shop/,
   )
   assert.equal(await found(), 2)
   await apply(cluster, '-e', 'discard_data=true')
