@@ -16,7 +16,7 @@ export async function blocked(cluster: Cluster): Promise<void> {
   assert.match(first, /does not respond on port 8472\/udp/)
   assert.match(first, message)
   await cluster.refuses(message, 'cluster')
-  assert.match(await cluster.play('status'), /the pod network of server-1, agent-1 has not passed its check/)
+  assert.match(await cluster.play('status'), /the pod network of agent-1, server-1 has not passed its check/)
   await admit()
   assert.match(await cluster.play('cluster'), /Pods on 2 nodes respond/)
   assert.doesNotMatch(await cluster.play('cluster'), /Pod network/)
