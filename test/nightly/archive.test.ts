@@ -59,9 +59,9 @@ tsplay -i inventory.yaml cluster.yaml -e airgap_dir="$HOME/k3s"`)
 
 it('compiles the copy of a role', async () => {
   const output = await run(`mkdir roles; cp -r .local/lib/tsplay/roles/kube_status roles/
-sed -i "s/'CERTS'/'COPIED'/" roles/kube_status/lib/status-text.ts
+sed -i "s/'VERSION'/'COPIED'/" roles/kube_status/lib/status-text.ts
 tsplay -i inventory.yaml status.yaml`)
-  expect(output).toMatch(/ETCD +COPIED/)
+  expect(output).toMatch(/STATUS +COPIED/)
 })
 
 it('runs a custom module, also over a kept connection', async () => {

@@ -31,12 +31,12 @@ Object.assign(children.agent, { hosts: {}, children: { gpu: { hosts: { 'agent-1'
 const run = (name: string, ...args: string[]) =>
   playWatched(writeInventory(lab, 'commands/inventory', inventory), `tsplay ${name}`, args, {
     cwd,
-    answer: () => 'yes',
+    answer: () => (name === 'restore' ? 'shop' : 'yes'),
   })
 
 /** The commands share one cluster, so they run in this order. */
 const order =
-  'apply plan status kubeconfig addons patch scale secrets-encryption token certificates backup snapshots restore reset'
+  'apply plan status kubeconfig addons patch scale secrets-encryption token certificates backup backups snapshots restore reset'
 
 const commands = [
   ...new Set(
@@ -46,13 +46,13 @@ const commands = [
   ),
 ]
 const rank = (command: string) =>
-  order.indexOf(command.split(' ')[0]!) + (/^reset -e confirm=yes($| -e)/.test(command) ? 0.5 : 0)
+  order.indexOf(command.split(' ')[0]!) + (/^reset --confirm shop($| -e)/.test(command) ? 0.5 : 0)
 
 /** Makes the situation that a command is for. */
 const situations: [RegExp, () => unknown][] = [
   [/^patch/, () => onEach(hosts, offerNoUpdates)],
   [
-    /enable=true/,
+    /--enable/,
     async () => {
       await onEach(['server-1'], 'k3s secrets-encrypt disable')
       await onEach(servers, 'systemctl restart k3s')
@@ -62,7 +62,7 @@ const situations: [RegExp, () => unknown][] = [
   [/^restore/, () => onEach(servers, 'systemctl stop k3s')],
   [/--limit agent-3/, () => Object.assign(children.agent.hosts, { 'agent-3': spare })],
   [
-    /ca_dir/,
+    /--ca-dir/,
     async () => {
       const read = async (file: string) =>
         (await k3sHosts(lab).sh('server-1', `cat /var/lib/rancher/k3s/server/tls/${file}`)).text
@@ -88,13 +88,15 @@ afterAll(async () => {
 })
 
 // The stand-in runs no containers and has no RBAC. The steps `verify` and `person` run these on real clusters.
-const runnable = commands.filter((command) => !/^verify|role=edit/.test(command))
+const runnable = commands.filter((command) => !/^verify|--role edit/.test(command))
 
 it.each(runnable.sort((a, b) => rank(a) - rank(b)))('%s runs, also with --check', async (command) => {
   for (const [pattern, make] of situations) if (pattern.test(command)) await make()
   const [name, ...args] = splitShellWords(
     command
-      .replace('replicas=5', 'replicas=1')
+      .replace('--replicas 5', '--replicas 1')
+      // JSON would replace the events. The transcripts run these commands as they are.
+      .replace(' -o json', '')
       .replace(/2026-03-01T040000Z/, () => readdirSync(join(cwd, 'backups/shop')).sort().at(-1)!),
   )
   for (const mode of [['--check'], []]) {

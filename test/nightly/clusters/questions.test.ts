@@ -37,7 +37,7 @@ const cases: [line: string, effect: string, prepare?: () => unknown][] = [
   ['token', digest('token')],
   ['certificates -e rotate=true', digest('tls/client-admin.crt')],
   ['certificates -e service_account_key=true', digest('tls/service.key')],
-  ['secrets-encryption -e rotate=true', 'k3s secrets-encrypt status'],
+  ['secrets-encryption -e rotate=true', digest('cred/encryption-config.json')],
   ['reboot', boot],
   ['patch', boot, () => sh(`${offerNoUpdates}\ntouch /run/reboot-required`)],
   ['upgrade', 'k3s --version', set({ k3s_version: release, airgap_dir: `${lab.dir}/k3s/${release}` })],

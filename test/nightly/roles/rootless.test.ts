@@ -79,7 +79,7 @@ describe('rootless k3s', () => {
   it('does the setup that requires root, and reports controllers that systemd does not delegate', async () => {
     const applied = await play(inventory(), userPlaybook())
     expect(failures(applied)).toMatch(
-      /systemd does not delegate cpu, cpuset, memory, pids to debian yet.*reboot server-1/,
+      /systemd does not delegate cpu, cpuset, memory, pids to debian yet.*Reboot the host/,
     )
     expect(await exec('cat /etc/subuid /etc/subgid')).toMatch(/^debian:\d+:65536\ndebian:\d+:65536$/)
     expect(await exec('cat /etc/systemd/system/user@.service.d/delegate.conf')).toBe(

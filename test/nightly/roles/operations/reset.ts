@@ -89,7 +89,7 @@ export const describeReset = (cluster: OperatedCluster): void => {
       expect((await k3s.sh('server-3', makeUnmountHang.join(' && '))).text).toBe('')
       const done = await reset('-e', 'k3s_umount_timeout=1')
       expect(failures(done)).toBe(
-        'Check that nothing is left on server-3: not removed from this host: files: /var/lib/kubelet; mounts: /var/lib/kubelet/pods/z/far',
+        'Check that nothing is left on server-3: not removed from this host: files: /var/lib/kubelet; mounts: /var/lib/kubelet/pods/z/far. Stop what uses these, and try again',
       )
       const file = '/var/lib/kubelet/pods/z/far/file'
       expect((await k3s.sh('server-3', `cat ${file}; /usr/bin/umount ${file.slice(0, -5)}`)).text).toBe(
