@@ -1,8 +1,10 @@
 import { availableParallelism } from 'node:os'
 import { resolve } from 'node:path'
 import { defineConfig } from 'vitest/config'
+import { v8Flags } from './scripts/bundle/v8-flags.js'
 import { comparisonProjects, scenarioProjects } from './test/projects.js'
 import { LongestFirst } from './test/sequence.js'
+import { constantImports } from './test/workers/constant-imports.js'
 
 /** Runs in tests leave no journal and no connection behind, and behave the same with or without Ansible. */
 const env = {
@@ -22,12 +24,18 @@ const alias = {
   tsplay: resolve(import.meta.dirname, 'runner/library/api.ts'),
 }
 
+/** Delays the optimizing compiler as the built program does. */
+const execArgv = (v8Flags[Number.parseInt(process.versions.node, 10)] ?? [])
+  .slice(0, 1)
+  .map(([name, , tuned]) => `--${name}=${tuned}`)
+
 export const unit = {
   alias,
   environment: 'node',
   env,
   expect: patient,
-  setupFiles: ['test/support/properties.ts', 'test/support/built-includes.ts'],
+  setupFiles: ['test/support/properties.ts', 'test/workers/setup.ts'],
+  execArgv,
   // Reading the program anew for every file would take longer than most of them.
   isolate: false,
   // A bound against hanging, not a measure: a busy machine may take long.
@@ -48,6 +56,8 @@ const lab = {
   env,
   expect: patient,
   globalSetup: ['test/lab/setup.ts'],
+  setupFiles: ['test/workers/setup.ts'],
+  execArgv,
   isolate: false,
   // These only end hanging tests. A run of a playbook has its own limit of 280 s.
   testTimeout: 300_000,
@@ -114,6 +124,6 @@ export default defineConfig({
       ...Object.entries({ ...scenarioProjects, ...comparisonProjects }).map(([name, file], index) => ({
         test: { ...long, name, include: [file], sequence: { groupOrder: 5 + index } },
       })),
-    ],
+    ].map((project) => ({ ...project, plugins: [constantImports] })),
   },
 })

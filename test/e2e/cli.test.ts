@@ -1,9 +1,8 @@
-import { spawn, spawnSync } from 'node:child_process'
+import { execFileSync, spawn, spawnSync } from 'node:child_process'
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { readProgram } from '../../scripts/bundle/built-program.js'
 import { openLab } from '../lab/lab.js'
 import { ourLabDir } from '../lab/ours.js'
 
@@ -36,7 +35,12 @@ function inventory(name: string, host: Record<string, unknown>): string {
 
 beforeAll(() => {
   const npm = (...args: string[]) => {
-    const done = spawnSync('npm', args, { cwd: root, encoding: 'utf8' })
+    const done = spawnSync('npm', args, {
+      cwd: root,
+      encoding: 'utf8',
+      timeout: 280_000,
+      killSignal: 'SIGKILL',
+    })
     if (done.status !== 0) throw new Error(`npm ${args.join(' ')}: ${done.stderr}`)
     return done.stdout
   }
@@ -60,7 +64,11 @@ describe('the installed command', () => {
 
   it('uses the code cache from the build', () => {
     const path = join(dir, 'prefix/lib/node_modules/tsplay/dist/runner/program.cjs')
-    expect(readProgram(path).script.cachedDataRejected).toBe(false)
+    // V8 would reject the cache under the flags of this worker.
+    const script = `import { readProgram } from './scripts/bundle/built-program.ts'
+      console.log(String(readProgram(process.argv[1]).script.cachedDataRejected))`
+    const args = ['--import', 'tsx', '--input-type=module', '-e', script, path]
+    expect(execFileSync(process.execPath, args, { cwd: root, encoding: 'utf8' })).toBe('false\n')
   })
 
   it('includes the roles and playbooks', () => {

@@ -1,8 +1,7 @@
-import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { cpSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
 import type { TestProject } from 'vitest/node'
-import type { Summaries } from '../../scripts/bundle/built-includes.js'
 import { labDown, labUp } from './lab.js'
 import { labDir } from './paths.js'
 import { buildProgram, program } from './program.js'
@@ -14,8 +13,8 @@ declare module 'vitest' {
     labDirs: string[]
     /** The directory of the locks with which workers claim their labs. */
     labClaims: string
-    /** Summaries that let playbooks load their includes lazily, as the built program does (see roles/play.ts). */
-    includes: Summaries
+    /** The directory of the built program. Undefined in projects without a lab. */
+    labBuild: string | undefined
   }
 }
 
@@ -35,7 +34,7 @@ export const setup = async (project: TestProject): Promise<() => Promise<void>> 
   const claims = mkdtempSync(join(tmpdir(), 'tsplay-claims-'))
   project.provide('labDirs', dirs)
   project.provide('labClaims', claims)
-  project.provide('includes', JSON.parse(readFileSync(resolve(dirname(program), 'summaries.json'), 'utf8')))
+  project.provide('labBuild', dirname(program))
   return async () => {
     rmSync(claims, { recursive: true, force: true })
     if (process.env.TSPLAY_LAB_KEEP !== '1') for (const dir of dirs) await labDown(dir)

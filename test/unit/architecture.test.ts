@@ -111,6 +111,12 @@ describe('architecture', () => {
     expect(cycles).toEqual([])
   })
 
+  it('exports no variable, because tests bind imports to constants', () => {
+    const exportsVariable = ({ path }: SourceModule) =>
+      /^export (?:let|var) /m.test(readFileSync(join(runner, path), 'utf8'))
+    expect(modules.filter(exportsVariable)).toEqual([])
+  })
+
   it.each([
     ['ssh2', /^transport\/ssh\//],
     ['yaml', /^syntax\//],

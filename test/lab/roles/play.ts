@@ -1,7 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { inject } from 'vitest'
 import { parse, stringify } from 'yaml'
 import { runApp } from '../../../runner/app/run.js'
 import { playbookRun } from '../../../runner/cli/commands/playbook.js'
@@ -10,13 +9,10 @@ import { playbookCommand } from '../../../runner/cli/playbook-commands.js'
 import { InputError } from '../../../runner/errors.js'
 import type { HostStats, RunEvent } from '../../../runner/events.js'
 import { exitCodes } from '../../../runner/exit-codes.js'
-import { deferIncludes } from '../../support/deferred-includes.js'
 import { filesOfRun } from '../../support/shipped-files.js'
 import type { Lab } from '../lab.js'
 
 export const root = fileURLToPath(new URL('../../..', import.meta.url))
-
-deferIncludes(inject('includes'))
 
 /** The result of a playbook run. */
 export interface PlayResult {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
-import { afterEach, describe, expect, it, vi } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import type { Diagnostic } from '../../../runner/errors.js'
 import { compiledExpressions, compileExpression } from '../../../runner/expression/javascript/compile.js'
 import { shippedExpressions } from '../../../runner/expression/javascript/shipped-expressions.js'
@@ -18,9 +18,12 @@ function store(folder: string): void {
   Object.assign(shippedYaml, { root: `${folder}/`, find: (digest: string) => files.get(digest) })
 }
 
-afterEach(() => {
+function clear(): void {
   shippedYaml.find = undefined
-})
+}
+
+beforeEach(clear)
+afterEach(clear)
 
 function parse(path: string, text = readFileSync(path, 'utf8'), parser = parseYaml) {
   const diagnostics: Diagnostic[] = []
