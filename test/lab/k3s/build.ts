@@ -11,8 +11,12 @@ import { build } from 'esbuild'
 export const standInVersions = ['v1.33.10+k3s1', 'v1.34.2+k3s1', 'v1.35.0+k3s1', 'v1.35.1+k3s1'] as const
 
 const entry = path.join(path.dirname(fileURLToPath(import.meta.url)), 'src', 'main.ts')
-/** The stand-in needs only the cluster CA. --use-openssl-ca skips loading Node's bundled CAs, which is half the startup time. */
-const shebang = '#!/opt/tsplay-lab/node --use-openssl-ca\n'
+
+/** Returns launcher.sh as the head of a file that both bash and Node.js run. For Node.js, the script is a comment. */
+async function launcher(version: string): Promise<string> {
+  const script = await fs.readFile(new URL('launcher.sh', import.meta.url), 'utf8')
+  return `${script.replace('\n', "\n':' /*\n").replace('__K3S_VERSION__', version)}*/\n`
+}
 
 /** Writes a file if its content differs. Uses a rename, so that a host that is running the old file is not affected. */
 async function writeIfChanged(file: string, content: string | Buffer, mode: number): Promise<void> {
@@ -45,7 +49,7 @@ async function bundle(version: string): Promise<string> {
     logLevel: 'silent',
     define: { __K3S_VERSION__: JSON.stringify(version) },
   })
-  return shebang + (result.outputFiles[0]?.text ?? '')
+  return (await launcher(version)) + (result.outputFiles[0]?.text ?? '')
 }
 
 /**

@@ -20,13 +20,15 @@ afterAll(() => fs.rmSync(directory, { recursive: true }))
 describe('the built stand-ins', () => {
   it('print their version as k3s does', () => {
     for (const version of standInVersions)
-      expect(k3s(version, '--version')).toBe(`k3s version ${version} (standin0)\ngo version go1.24.9\n`)
+      expect(execFileSync(file(version, 'k3s'), ['--version'], { encoding: 'utf8' })).toBe(
+        `k3s version ${version} (standin0)\ngo version go1.24.9\n`,
+      )
   })
 
   it('use their file name as the program name, as k3s does', () => {
     const copy = path.join(directory, '.k3s-download')
     fs.copyFileSync(file(standInVersions[0], 'k3s'), copy)
-    expect(execFileSync(process.execPath, [copy, '--version'], { encoding: 'utf8' })).toMatch(
+    expect(execFileSync(copy, ['--version'], { encoding: 'utf8' })).toMatch(
       `.k3s-download version ${standInVersions[0]} (`,
     )
   })
@@ -39,7 +41,7 @@ describe('the built stand-ins', () => {
     for (const version of standInVersions) {
       expect(fs.statSync(file(version, 'k3s')).mode & 0o777).toBe(0o755)
       const content = fs.readFileSync(file(version, 'k3s'))
-      expect(content.toString().split('\n')[0]).toBe('#!/opt/tsplay-lab/node --use-openssl-ca')
+      expect(content.toString().split('\n')[0]).toBe('#!/bin/bash')
       const sum = createHash('sha256').update(content).digest('hex')
       expect(fs.readFileSync(file(version, 'sha256sum-amd64.txt'), 'utf8')).toMatch(
         new RegExp(`^${sum}  k3s$`, 'm'),

@@ -1,3 +1,4 @@
+import fs from 'node:fs'
 import path from 'node:path'
 import { UsageError } from './config/usage.js'
 import { CommandError, Fatal, log, reason } from './core/log.js'
@@ -41,18 +42,14 @@ const commands: Record<string, () => Promise<Command>> = {
   certificate: async () => (await import('./commands/certificate.js')).certificate,
 }
 
-/** Prints the version. Like k3s, it uses the file name as the program name. */
-function printVersion(programName: string): void {
-  process.stdout.write(`${programName} version ${version} (standin0)\ngo version go1.24.9\n`)
-}
-
 async function main(): Promise<void> {
   const programName = path.basename(process.argv[1] ?? 'k3s')
+  // The launcher has started Node.js, but ps and ss must show the name of the executable.
+  fs.writeFileSync('/proc/self/comm', programName)
   const words = process.argv.slice(2)
   const argv = ['kubectl', 'crictl', 'ctr'].includes(programName) ? [programName, ...words] : words
   const [name, ...rest] = argv
   if (name === undefined || ['help', '--help', '-h'].includes(name)) return void process.stdout.write(usage)
-  if (name === '--version' || name === '-v') return printVersion(programName)
   const load = commands[name]
   if (load === undefined) throw new CommandError(`No help topic for '${name}'`, 3)
   if (name !== 'kubectl' && rest.some((word) => word === '--help' || word === '-h'))

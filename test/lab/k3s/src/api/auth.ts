@@ -22,18 +22,25 @@ function same(a: string, b: string): boolean {
   return left.length === right.length && timingSafeEqual(left, right)
 }
 
+/** The user of each connection, because decoding a certificate costs more than a request. */
+const certificateUsers = new WeakMap<TLSSocket, User | undefined>()
+
+function certificateUser(socket: TLSSocket): User | undefined {
+  // A resumed TLS session is `authorized` without a certificate, so also check that there is one.
+  const subject = socket.getPeerCertificate()?.subject as { CN: string; O?: string | string[] } | undefined
+  if (!socket.authorized || subject === undefined) return undefined
+  return { name: subject.CN, groups: [subject.O ?? []].flat() }
+}
+
 /** Returns the user of a request, or undefined if it has no credentials. @throws ApiError 401 for invalid credentials */
 export async function authenticate(
   context: ServerContext,
   incoming: IncomingMessage,
 ): Promise<User | undefined> {
   const socket = incoming.socket as TLSSocket
-  // A resumed TLS session is `authorized` without a certificate, so also check that there is one.
-  const subject = socket.getPeerCertificate()?.subject as { CN: string; O?: string | string[] } | undefined
-  if (socket.authorized && subject !== undefined) {
-    const groups = subject.O === undefined ? [] : [subject.O].flat()
-    return { name: subject.CN, groups }
-  }
+  if (!certificateUsers.has(socket)) certificateUsers.set(socket, certificateUser(socket))
+  const user = certificateUsers.get(socket)
+  if (user !== undefined) return user
   const [scheme, value = ''] = (incoming.headers.authorization ?? '').split(' ')
   if (scheme === 'Basic') return authenticateBasic(context, Buffer.from(value, 'base64').toString('utf8'))
   if (scheme === 'Bearer') return authenticateBearer(context, value)

@@ -18,6 +18,7 @@ import { notifyReady, onStop } from '../core/notify.js'
 import { announceStartup, directories } from '../core/start.js'
 import { logApiStart } from '../core/startLog.js'
 import { authorization } from '../core/tokens.js'
+import { serveKubectl } from '../kubectl/resident.js'
 import { configuredToken } from '../node/access.js'
 import { nodeIp, nodeName } from '../node/identity.js'
 import { startKubelet } from '../node/kubelet.js'
@@ -119,11 +120,13 @@ export async function server(argv: readonly string[]): Promise<void> {
   context.ready = true
   log('info', 'Kube API server is now running')
   const stopControllers = startControllers(context)
+  const stopKubectl = serveKubectl()
   const closePorts = openLocalPorts(portsOf(context))
   const stopKubelet = config.bool('disable-agent') ? () => undefined : await startServerNode(context, argv)
   if (!config.bool('disable-agent')) await publishEncryptionStage(context)
   onStop(async () => {
     stopControllers()
+    stopKubectl()
     closePorts()
     stopKubelet()
     await releaseLease(context).catch(() => undefined)

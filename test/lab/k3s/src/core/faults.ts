@@ -1,3 +1,4 @@
+import fs from 'node:fs'
 import { hostPath, readText } from './files.js'
 import { Fatal, log, sleep } from './log.js'
 import { version } from './version.js'
@@ -61,7 +62,8 @@ const defaults: Knobs = {
 }
 
 function load(): FaultsFile {
-  const text = readText(hostPath(file))
+  // The control loops ask several times a second, and the error of a missing file is slow.
+  const text = fs.existsSync(hostPath(file)) ? readText(hostPath(file)) : undefined
   if (text === undefined || text.trim() === '') return {}
   try {
     return JSON.parse(text) as FaultsFile

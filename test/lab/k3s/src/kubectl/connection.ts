@@ -1,4 +1,5 @@
 import fs from 'node:fs'
+import https from 'node:https'
 import { messageOf } from '../core/client.js'
 import { hostPath } from '../core/files.js'
 import { type Reply, request } from '../core/http.js'
@@ -15,6 +16,9 @@ export interface Connection {
   call<T>(method: string, path: string, body?: unknown): Promise<T>
   raw(method: string, path: string, body?: unknown): Promise<Reply>
 }
+
+/** Keeps connections open, as kubectl does. Other credentials get a new connection. */
+const agent = new https.Agent({ keepAlive: true, timeout: 10_000, maxCachedSessions: 0 })
 
 function readConfig(args: Args): string | undefined {
   const explicit =
@@ -72,6 +76,7 @@ function connection(
         method,
         body,
         ca,
+        agent,
         ...(cert === undefined || key === undefined ? {} : { cert, key }),
         ...(user.token === undefined ? {} : { headers: { authorization: `Bearer ${user.token}` } }),
         timeoutMs: 10_000,

@@ -13,6 +13,9 @@ import { type Args, durationMs, flag, isOn } from './flags.js'
 import { renderJsonPath, select } from './jsonpath.js'
 import { objectRows, renderTable } from './table.js'
 
+/** The output of a command: that of the process, or buffers in resident.ts. */
+export type Streams = Record<'stdout' | 'stderr', { write(text: string): unknown }>
+
 /** A resource and the requested object names. An empty list selects all objects. */
 export interface ResourceQuery {
   resource: Resource
@@ -78,31 +81,31 @@ export async function fetchObjects(
 }
 
 /** Implements `kubectl get`. */
-export async function get(connection: Connection, args: Args): Promise<void> {
+export async function get(connection: Connection, args: Args, streams: Streams): Promise<void> {
   const path = flag(args, 'raw')
-  if (path !== undefined) return getRaw(connection, path)
-  if (args.flags.has('filename')) return getFiles(connection, args)
+  if (path !== undefined) return getRaw(connection, path, streams)
+  if (args.flags.has('filename')) return getFiles(connection, args, streams)
   const wanted = parseResourceQueries(args.words)
-  if (isOn(args, 'watch')) return watch(connection, args, wanted[0]!)
+  if (isOn(args, 'watch')) return watch(connection, args, wanted[0]!, streams)
   const missing: string[] = []
   const groups: { resource: Resource; objects: KubeObject[] }[] = []
   for (const item of wanted)
     groups.push({ resource: item.resource, objects: await fetchObjects(connection, args, item, missing) })
   const single = wanted.length === 1 && wanted[0]?.names.length === 1
   if (missing.length === 0 || groups.some((group) => group.objects.length > 0))
-    await print(args, groups, single)
+    await print(streams, args, groups, single)
   if (missing.length > 0 && !isOn(args, 'ignore-not-found')) throw new CommandError(missing.join('\n'))
 }
 
 /** Implements `kubectl api-resources --no-headers`. */
-export async function apiResources(connection: Connection): Promise<void> {
+export async function apiResources(connection: Connection, _args: Args, streams: Streams): Promise<void> {
   const { items } = await connection.call<{ items: KubeObject[] }>('GET', pathOf(requireResource('crds')))
   const custom = items.map(({ spec }) => resourceOf(`${spec.group}/v1`, spec.names?.kind ?? ''))
   for (const { plural, apiVersion, namespaced, kind } of [...knownResources, ...custom])
-    process.stdout.write(`${plural} ${apiVersion} ${namespaced} ${kind}\n`)
+    streams.stdout.write(`${plural} ${apiVersion} ${namespaced} ${kind}\n`)
 }
 
-async function getFiles(connection: Connection, args: Args): Promise<void> {
+async function getFiles(connection: Connection, args: Args, streams: Streams): Promise<void> {
   const missing: string[] = []
   const groups: { resource: Resource; objects: KubeObject[] }[] = []
   for (const object of await objectsOf(args)) {
@@ -113,61 +116,67 @@ async function getFiles(connection: Connection, args: Args): Promise<void> {
       objects: await fetchObjects(connection, scope, { resource, names: [object.metadata.name] }, missing),
     })
   }
-  if (missing.length < groups.length) await print(args, groups, false)
+  if (missing.length < groups.length) await print(streams, args, groups, false)
   if (missing.length > 0 && !isOn(args, 'ignore-not-found')) throw new CommandError(missing.join('\n'))
 }
 
 /** Implements --watch by polling, because the stand-in's API does not support watches. */
-async function watch(connection: Connection, args: Args, wanted: ResourceQuery): Promise<void> {
+async function watch(
+  connection: Connection,
+  args: Args,
+  wanted: ResourceQuery,
+  streams: Streams,
+): Promise<void> {
   const end = Date.now() + (durationMs(flag(args, 'request-timeout') ?? '0') || Infinity)
   const printed = new Map<string, string>()
   while (Date.now() < end) {
     for (const object of await fetchObjects(connection, args, wanted, [])) {
       const text = JSON.stringify(object)
       if (printed.get(object.metadata.name) !== text)
-        await print(args, [{ ...wanted, objects: [object] }], true)
+        await print(streams, args, [{ ...wanted, objects: [object] }], true)
       printed.set(object.metadata.name, text)
     }
     await sleep(200)
   }
 }
 
-async function getRaw(connection: Connection, path: string): Promise<void> {
+async function getRaw(connection: Connection, path: string, streams: Streams): Promise<void> {
   const reply = await connection.raw('GET', path)
   if (reply.status < 200 || reply.status > 299) throw statusError(reply)
-  process.stdout.write(reply.text)
+  streams.stdout.write(reply.text)
 }
 
 async function print(
+  streams: Streams,
   args: Args,
   groups: { resource: Resource; objects: KubeObject[] }[],
   single: boolean,
 ): Promise<void> {
   const output = flag(args, 'output') ?? ''
   const objects = groups.flatMap((group) => group.objects)
-  if (output === '' || output === 'wide') return printTables(args, groups, output === 'wide')
+  if (output === '' || output === 'wide') return printTables(streams, args, groups, output === 'wide')
   if (single && objects.length === 0) return
   const data = single
     ? objects[0]
     : { apiVersion: 'v1', kind: 'List', metadata: { resourceVersion: '' }, items: objects }
   const [format = '', template = ''] = output.split(/=(.*)/s)
-  if (format === 'json') process.stdout.write(`${JSON.stringify(data, null, 4)}\n`)
-  else if (format === 'yaml') process.stdout.write((await import('yaml')).stringify(data))
-  else if (format === 'name') printNames(groups)
-  else if (format === 'jsonpath') process.stdout.write(renderJsonPath(template, data))
-  else if (format === 'custom-columns') printColumns(args, template, objects)
+  if (format === 'json') streams.stdout.write(`${JSON.stringify(data, null, 4)}\n`)
+  else if (format === 'yaml') streams.stdout.write((await import('yaml')).stringify(data))
+  else if (format === 'name') printNames(streams, groups)
+  else if (format === 'jsonpath') streams.stdout.write(renderJsonPath(template, data))
+  else if (format === 'custom-columns') printColumns(streams, args, template, objects)
   else throw new CommandError(`error: unable to match a printer suitable for the output format "${output}"`)
 }
 
-function printNames(groups: { resource: Resource; objects: KubeObject[] }[]): void {
+function printNames(streams: Streams, groups: { resource: Resource; objects: KubeObject[] }[]): void {
   for (const { resource, objects } of groups) {
     const group = resource.apiVersion.includes('/') ? `.${resource.apiVersion.split('/')[0]}` : ''
     for (const object of objects)
-      process.stdout.write(`${resource.kind.toLowerCase()}${group}/${object.metadata.name}\n`)
+      streams.stdout.write(`${resource.kind.toLowerCase()}${group}/${object.metadata.name}\n`)
   }
 }
 
-function printColumns(args: Args, template: string, objects: KubeObject[]): void {
+function printColumns(streams: Streams, args: Args, template: string, objects: KubeObject[]): void {
   const columns = template.split(',').map((column) => column.split(/:(.*)/s) as [string, string])
   const cell = (object: KubeObject, path: string): string => {
     const values = select(path.replace(/^\{|\}$/g, ''), object, object)
@@ -176,12 +185,13 @@ function printColumns(args: Args, template: string, objects: KubeObject[]): void
       : values.map((value) => (typeof value === 'object' ? JSON.stringify(value) : String(value))).join(',')
   }
   const rows = objects.map((object) => columns.map(([, path]) => cell(object, path)))
-  process.stdout.write(
+  streams.stdout.write(
     renderTable(isOn(args, 'no-headers') ? rows : [columns.map(([header]) => header), ...rows]),
   )
 }
 
 function printTables(
+  streams: Streams,
   args: Args,
   groups: { resource: Resource; objects: KubeObject[] }[],
   wide: boolean,
@@ -191,10 +201,10 @@ function printTables(
     if (objects.length === 0) continue
     const namespaces = isOn(args, 'all-namespaces') && resource.namespaced
     const rows = objectRows(resource, objects, { wide, namespaces, labels: isOn(args, 'show-labels') })
-    process.stdout.write(renderTable(isOn(args, 'no-headers') ? rows.slice(1) : rows))
+    streams.stdout.write(renderTable(isOn(args, 'no-headers') ? rows.slice(1) : rows))
     shown += objects.length
   }
   if (shown > 0) return
   const all = isOn(args, 'all-namespaces') || groups.every((group) => !group.resource.namespaced)
-  process.stderr.write(`No resources found${all ? '' : ` in ${namespaceOf(args)} namespace.`}\n`)
+  streams.stderr.write(`No resources found${all ? '' : ` in ${namespaceOf(args)} namespace.`}\n`)
 }

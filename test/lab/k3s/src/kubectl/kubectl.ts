@@ -2,8 +2,9 @@ import { CommandError } from '../core/log.js'
 import { standInNotice, version } from '../core/version.js'
 import { type Connection, openConnection } from './connection.js'
 import { type Args, flag, isOn, parseArgs } from './flags.js'
+import type { Streams } from './get.js'
 
-type Verb = (connection: Connection, args: Args) => Promise<void>
+type Verb = (connection: Connection, args: Args, streams: Streams) => Promise<void>
 
 const verbs: Record<string, () => Promise<Verb>> = {
   get: async () => (await import('./get.js')).get,
@@ -36,7 +37,7 @@ export async function kubectl(argv: readonly string[]): Promise<void> {
   const load = verbs[verb]
   if (load === undefined) throw new CommandError(`error: unknown command "${verb}" for "kubectl"`)
   const run = await load()
-  await run(await openConnection(args), args)
+  await run(await openConnection(args), args, process)
 }
 
 async function clusterInfo(connection: Connection): Promise<void> {

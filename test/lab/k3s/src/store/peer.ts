@@ -1,10 +1,11 @@
-import type { Server } from 'node:http'
 import https from 'node:https'
+import type { Server, Socket } from 'node:net'
 import { readBody, request } from '../core/http.js'
 import { reason } from '../core/log.js'
 import { presentedChain } from '../core/presented.js'
 import { mustReadPair } from '../pki/serverPki.js'
 import type { RaftReply } from './messages.js'
+import { type Identity, LinkClient, linkServer } from './peerLink.js'
 
 /** TCP ports of embedded etcd. */
 const clientPort = 2379
@@ -22,9 +23,28 @@ function listen(server: Server, port: number, address: string): Promise<void> {
   })
 }
 
-function tls(tlsDir: string, stem: string, caName: 'etcd/peer-ca' | 'etcd/server-ca') {
+function tls(tlsDir: string, stem: string, caName: 'etcd/peer-ca' | 'etcd/server-ca'): Identity {
   const pair = mustReadPair(tlsDir, stem)
   return { cert: presentedChain(pair.cert), key: pair.key, ca: mustReadPair(tlsDir, caName).cert }
+}
+
+/** Returns a handler's response, or its error, as JSON. */
+const encode = (response: Promise<unknown>): Promise<string> =>
+  response
+    .catch((error: unknown) => ({ ok: false, error: reason(error) }) satisfies RaftReply)
+    .then((reply) => JSON.stringify(reply))
+
+function httpServer(identity: Identity, handle: PeerHandler): Server {
+  const options = { ...identity, requestCert: true, rejectUnauthorized: true, keepAliveTimeout: 30_000 }
+  return https.createServer(options, async (incoming, outgoing) => {
+    const respond = (body: string) => handle(incoming.url ?? '/', body === '' ? undefined : JSON.parse(body))
+    outgoing.end(await encode(readBody(incoming).then(respond)))
+  })
+}
+
+function memberServer(identity: Identity, handle: PeerHandler): Server {
+  const respond = async (line: string) => handle(...(JSON.parse(line) as Parameters<PeerHandler>))
+  return linkServer(identity, (line) => encode(respond(line)))
 }
 
 /** The handlers for etcd's ports. */
@@ -44,37 +64,22 @@ export async function servePeers(
   { peers, clients, gateway }: PeerHandlers,
 ): Promise<() => void> {
   const open: Server[] = []
-  const serve = async (
-    identity: ReturnType<typeof tls>,
-    handle: PeerHandler,
-    port: number,
-    host: string,
-  ): Promise<void> => {
-    const server = https.createServer(
-      { ...identity, requestCert: true, rejectUnauthorized: true },
-      (incoming, outgoing) => {
-        readBody(incoming)
-          .then((body) => handle(incoming.url ?? '/', body === '' ? undefined : JSON.parse(body)))
-          .catch((error: unknown) => ({ ok: false, error: reason(error) }) satisfies RaftReply)
-          .then((reply) => outgoing.end(JSON.stringify(reply)))
-      },
-    )
-    server.keepAliveTimeout = 30_000
+  const sockets = new Set<Socket>()
+  const serve = (server: Server, port: number, host: string): Promise<void> => {
+    server.on('connection', (socket) => sockets.add(socket.once('close', () => sockets.delete(socket))))
     open.push(server)
-    await listen(server, port, host)
+    return listen(server, port, host)
   }
   const peer = tls(tlsDir, 'etcd/peer-server-client', 'etcd/peer-ca')
   const client = tls(tlsDir, 'etcd/server-client', 'etcd/server-ca')
   for (const host of new Set([loopback, address])) {
-    await serve(peer, peers, peerPort, host)
-    await serve(client, clients, clientPort, host)
+    await serve(memberServer(peer, peers), peerPort, host)
+    await serve(httpServer(client, clients), clientPort, host)
   }
-  await serve(client, gateway, gatewayPort, loopback)
+  await serve(httpServer(client, gateway), gatewayPort, loopback)
   return () => {
-    for (const server of open) {
-      server.close()
-      server.closeAllConnections()
-    }
+    for (const server of open) server.close()
+    for (const socket of sockets) socket.destroy()
   }
 }
 
@@ -88,18 +93,18 @@ export interface PeerClient {
 
 export function peerClient(tlsDir: string): PeerClient {
   const agent = new https.Agent({ keepAlive: true, maxSockets: 4, maxCachedSessions: 0 })
-  const peer = tls(tlsDir, 'etcd/peer-server-client', 'etcd/peer-ca')
+  const link = new LinkClient(tls(tlsDir, 'etcd/peer-server-client', 'etcd/peer-ca'), peerPort)
   const client = tls(tlsDir, 'etcd/client', 'etcd/server-ca')
-  const post =
-    (port: number, identity: typeof peer) =>
-    async <T>(address: string, route: string, body: unknown, timeoutMs: number): Promise<T> => {
-      const reply = await request(`https://${address}:${port}${route}`, {
-        ...identity,
-        agent,
-        body,
-        timeoutMs,
-      })
-      return JSON.parse(reply.text) as T
-    }
-  return { call: post(peerPort, peer), callClientPort: post(clientPort, client), stop: () => agent.destroy() }
+  return {
+    call: async (address, route, body, timeoutMs) =>
+      JSON.parse(await link.send(address, JSON.stringify([route, body]), timeoutMs)),
+    async callClientPort(address, route, body, timeoutMs) {
+      const url = `https://${address}:${clientPort}${route}`
+      return JSON.parse((await request(url, { ...client, agent, body, timeoutMs })).text)
+    },
+    stop() {
+      link.stop()
+      agent.destroy()
+    },
+  }
 }
