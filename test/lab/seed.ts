@@ -7,6 +7,7 @@ import {
   mkdirSync,
   readdirSync,
   readFileSync,
+  rmSync,
   symlinkSync,
   writeFileSync,
 } from 'node:fs'
@@ -49,10 +50,26 @@ export const seedHost = async (
   // Skip the translated package descriptions, which account for a quarter of the work of each apt update.
   put(host, 'etc/apt/apt.conf.d/90lab', `Acquire::Languages "none";\n${await aptConnection()}`)
   if (host.vm) return
-  const generators = join(host.merged, 'etc/systemd/system-generators')
-  mkdirSync(generators, { recursive: true })
-  for (const name of idleGenerators) symlinkSync('/dev/null', join(generators, `systemd-${name}-generator`))
+  for (const name of idleGenerators) mask(host, `system-generators/systemd-${name}-generator`)
+  if (host.kubelet) return
+  for (const name of idleUnits) mask(host, `system/${name}`)
+  // Tests log in thousands of times. With -r, sshd does not execute itself again for each connection.
+  put(host, 'etc/default/ssh', 'SSHD_OPTS=-r\n')
+  rmSync(join(host.merged, 'etc/update-motd.d/10-uname'), { force: true })
 }
+
+const mask = (host: HostRecord, path: string): void => {
+  const link = join(host.merged, 'etc/systemd', path)
+  mkdirSync(dirname(link), { recursive: true })
+  symlinkSync('/dev/null', link)
+}
+
+/** Units that only slow down the hundreds of boots of a test run. logind still starts on demand. */
+const idleUnits = [
+  ...['dev-hugepages.mount', 'sys-kernel-debug.mount', 'sys-kernel-tracing.mount'],
+  ...['e2scrub_reap.service', 'modprobe@.service', 'systemd-network-generator.service'],
+  'multi-user.target.wants/systemd-logind.service',
+]
 
 /**
  * Generators for disks, consoles and boot arguments, which do nothing in a container. They are masked because they take a third

@@ -87,7 +87,7 @@ for (const kind of isNightly ? [defaultKind, ...nightly] : [defaultKind])
       await lab.fresh(kind.name, kind.debian)
       if (kind.systemd) {
         await lab.install(kind.name, 'curl', 'iptables', 'nftables', 'ufw')
-        const install = `apt-get -qq update && apt-get -qq install -y ${packages} ${kind.packages ?? ''} >&2`
+        const install = `apt-get -qq update && apt-get -qq install -y --no-install-recommends ${packages} ${kind.packages ?? ''} >&2`
         const program = `set -e
 export DEBIAN_FRONTEND=noninteractive
 ${install}
