@@ -18,5 +18,6 @@ export default defineConfig({
       },
     },
   ],
-  test: { ...unit, include: subjects[process.env.TSPLAY_SUBJECT!].tests },
+  // A thread accepts no flags of V8.
+  test: { ...unit, execArgv: [], include: subjects[process.env.TSPLAY_SUBJECT!].tests },
 })
