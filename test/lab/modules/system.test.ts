@@ -73,7 +73,7 @@ test('adds and removes an authorized key', async () => {
 
 describe('cron', () => {
   test('manages jobs in a crontab and in /etc/cron.d', async () => {
-    await play('apt', { name: 'cron', update_cache: true }, true)
+    await play('apt', { name: 'cron', update_cache: true, install_recommends: false }, true)
     await converges('cron', { name: 'lab', minute: 5, job: "echo 'it is $HOME' %" })
     await converges('cron', { name: 'lab', minute: 6, job: 'true' })
     expect(await sh('crontab -l')).toBe('#Ansible: lab\n6 * * * * true')
