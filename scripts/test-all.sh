@@ -7,6 +7,7 @@ cd "$(dirname "$0")/.." || exit
 # Each row has the name of a part, a project of vitest.config.ts, and its arguments. A part is a job of the nightly workflow.
 parts='unit unit
 unit processes
+unit integration
 lab smoke
 lab lab
 nightly nightly

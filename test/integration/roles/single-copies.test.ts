@@ -16,18 +16,15 @@ const load = (cwd: string, inventory: string, playbook: string, variables = {}) 
     files: filesOfRun(),
   })
 
-/** CI loads the role of one distribution only with that one. */
-function inventoriesOf(role: string): string[] {
-  if (isNightly || !/^(k3s|kubeadm)_/.test(role)) return ['ha', 'kubeadm']
-  return role.startsWith('k3s_') ? ['ha'] : ['kubeadm']
-}
+/** Of the last release, CI loads only these roles. */
+const sample = ['firewall', 'kube_plan', 'k3s_server', 'kubeadm_node']
 
 it.each([
   ...hostRoles.map((path) => [basename(path), '2eb7145b']),
-  ...rolesOfRelease(lastRelease).map((role) => [role, lastRelease]),
+  ...(isNightly ? rolesOfRelease(lastRelease) : sample).map((role) => [role, lastRelease]),
 ])('apply loads with a single copy of %s from %s', (role, commit) => {
   const cwd = copyFromRelease(commit, temporaryFolder(), [`roles/${role}`])
-  for (const inventory of inventoriesOf(role))
+  for (const inventory of ['ha', 'kubeadm'])
     expect(load(cwd, inventory, 'apply.yaml').warnings, inventory).toEqual([])
 })
 

@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
+import { isNightly } from '../../nightly.js'
 import { type K3sHosts, k3sHosts } from '../k3s/hosts.js'
 import { type Lab, openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
@@ -149,6 +150,11 @@ beforeEach((context) => {
   })
 })
 
+/** A step that CI leaves out. The other steps do not depend on it. */
+const nightly = (name: string, step: () => Promise<void>): void => {
+  if (isNightly) it(name, step)
+}
+
 describe.sequential('the life cycle of a cluster', () => {
   it('installs a single server', async () => {
     await expectConverges('cluster')
@@ -163,30 +169,30 @@ describe.sequential('the life cycle of a cluster', () => {
     await expectStatus()
   })
 
-  it('scales a pool up to two nodes', async () => {
+  nightly('scales a pool up to two nodes', async () => {
     desired.workers = ['agent-1', 'agent-2']
     await expectConverges('scale', '-e', 'pool=workers', '-e', 'replicas=2')
     await expectStatus()
   })
 
-  it('scales the pool down to one node', async () => {
+  nightly('scales the pool down to one node', async () => {
     await expectConverges('scale', '-e', 'pool=workers', '-e', 'replicas=1')
     await expectStatus({ 'agent-2': [absent, 'not in the cluster'] })
     desired.workers = ['agent-1']
   })
 
-  it('upgrades to the next minor version', async () => {
+  nightly('upgrades to the next minor version', async () => {
     desired.vars.k3s_version = to
     await expectConverges('upgrade')
     await expectStatus()
   })
 
-  it('removes the first server', async () => {
+  nightly('removes the first server', async () => {
     await expectConverges('remove-node', '-e', 'node=server-1')
     await expectStatus({ 'server-1': [absent, 'not in the cluster'] })
   })
 
-  it('adds the first server back', async () => {
+  nightly('adds the first server back', async () => {
     await expectConverges('scale')
     await expectStatus()
     await expectNoChanges('cluster')
@@ -226,7 +232,7 @@ describe.sequential('the life cycle of a cluster', () => {
     await expectConverges('cluster')
   })
 
-  it('rotates the certificates', async () => {
+  nightly('rotates the certificates', async () => {
     const certificateHashes = () =>
       Promise.all(
         ['server-1', 'agent-1'].map(async (name) => {
@@ -250,7 +256,7 @@ describe.sequential('the life cycle of a cluster', () => {
     await expectStatus()
   })
 
-  it('rotates the token', async () => {
+  nightly('rotates the token', async () => {
     const file = join(lab.dir, 'life-token')
     const token = 'the-token-of-its-second-half'
     writeFileSync(file, `${token}\n`, { mode: 0o600 })

@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { k3sHosts } from '../k3s/hosts.js'
-import { openLab } from '../lab.js'
-import { ourLabDir } from '../ours.js'
-import { failures, type PlayResult, play, readInventory, writeInventory } from '../roles/play.js'
-import { waitFor } from '../run.js'
+import { k3sHosts } from '../../lab/k3s/hosts.js'
+import { openLab } from '../../lab/lab.js'
+import { ourLabDir } from '../../lab/ours.js'
+import { failures, type PlayResult, play, readInventory, writeInventory } from '../../lab/roles/play.js'
+import { waitFor } from '../../lab/run.js'
 
 const lab = openLab(ourLabDir())
 const hosts = ['server-1', 'agent-1', 'agent-2']
