@@ -45,7 +45,7 @@ const commands: Record<string, () => Promise<Command>> = {
 async function main(): Promise<void> {
   const programName = path.basename(process.argv[1] ?? 'k3s')
   // The launcher has started Node.js, but ps and ss must show the name of the executable.
-  fs.writeFileSync('/proc/self/comm', programName)
+  if (process.platform === 'linux') fs.writeFileSync('/proc/self/comm', programName)
   const words = process.argv.slice(2)
   const argv = ['kubectl', 'crictl', 'ctr'].includes(programName) ? [programName, ...words] : words
   const [name, ...rest] = argv
