@@ -10,12 +10,13 @@ import { build } from 'esbuild'
  */
 export const standInVersions = ['v1.33.10+k3s1', 'v1.34.2+k3s1', 'v1.35.0+k3s1', 'v1.35.1+k3s1'] as const
 
+const versionPlaceholder = '__K3S_VERSION__'
 const entry = path.join(path.dirname(fileURLToPath(import.meta.url)), 'src', 'main.ts')
 
 /** Returns launcher.sh as the head of a file that both bash and Node.js run. For Node.js, the script is a comment. */
-async function launcher(version: string): Promise<string> {
+async function launcher(): Promise<string> {
   const script = await fs.readFile(new URL('launcher.sh', import.meta.url), 'utf8')
-  return `${script.replace('\n', "\n':' /*\n").replace('__K3S_VERSION__', version)}*/\n`
+  return `${script.replace('\n', "\n':' /*\n")}*/\n`
 }
 
 /** Writes a file if its content differs. Uses a rename, so that a host that is running the old file is not affected. */
@@ -34,7 +35,8 @@ const sha256 = (content: string): string => createHash('sha256').update(content)
 /** Placeholder content for the airgap archive. Tests only copy it and verify its checksum. */
 const images = 'tsplay lab stand-in for the k3s airgap images, not a real archive\n'
 
-async function bundle(version: string): Promise<string> {
+/** Bundles the stand-in with a placeholder for its version. */
+async function bundle(): Promise<string> {
   const result = await build({
     entryPoints: [entry],
     bundle: true,
@@ -47,9 +49,9 @@ async function bundle(version: string): Promise<string> {
     legalComments: 'none',
     mainFields: ['module', 'main'],
     logLevel: 'silent',
-    define: { __K3S_VERSION__: JSON.stringify(version) },
+    define: { __K3S_VERSION__: JSON.stringify(versionPlaceholder) },
   })
-  return (await launcher(version)) + (result.outputFiles[0]?.text ?? '')
+  return (await launcher()) + (result.outputFiles[0]?.text ?? '')
 }
 
 /**
@@ -60,9 +62,10 @@ export async function buildStandIns(
   dir: string,
   versions: readonly string[] = standInVersions,
 ): Promise<void> {
+  const template = await bundle()
   await Promise.all(
     versions.map(async (version) => {
-      const binary = await bundle(version)
+      const binary = template.replaceAll(versionPlaceholder, version)
       const target = (name: string): string => path.join(dir, version, name)
       const archive = 'k3s-airgap-images-amd64.tar.zst'
       await writeIfChanged(target('k3s'), binary, 0o755)

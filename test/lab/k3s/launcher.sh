@@ -6,11 +6,17 @@ name=${0##*'/'}
 # Runs a kubectl command in this host's server, and exits with its result. Returns if there is no complete reply.
 # src/kubectl/resident.ts has the protocol.
 run_in_server() {
-  local LC_ALL=C port key server code stdout_bytes stderr_bytes stdout stderr
+  local LC_ALL=C stdin='' port key server code stdout_bytes stderr_bytes stdout stderr
+  if [[ " $* " = *' -f - '* ]]; then
+    # The dot keeps the final line breaks. Node.js gets the same input if the server does not reply.
+    stdin=$(cat && echo .)
+    stdin=${stdin%.}
+    exec < <(printf '%s' "$stdin" 2>/dev/null)
+  fi
   {
     read -r port key <"${TSPLAY_STANDIN_ROOT-}/run/k3s/standin-kubectl" &&
       exec {server}<>"/dev/tcp/127.0.0.1/$port" &&
-      printf '%s\0' "$key" "$#" "$@" >&"$server" &&
+      printf '%s\0' "$key" "$stdin" "$#" "$@" >&"$server" &&
       read -r -u "$server" -t 15 code stdout_bytes stderr_bytes &&
       read -r -u "$server" -N "$stdout_bytes" stdout &&
       read -r -u "$server" -N "$stderr_bytes" stderr

@@ -18,6 +18,11 @@ beforeAll(async () => {
     '/root/map',
     JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' }, data }),
   )
+  k3s.write(
+    host,
+    '/root/block',
+    'apiVersion: v1\nkind: ConfigMap\nmetadata: { name: b }\ndata:\n  text: |+\n    a\n\n',
+  )
   expect(await asRoot('systemctl start k3s && k3s kubectl apply -f - </root/map')).toMatchObject({ code: 0 })
 })
 afterAll(() => lab.fresh(host))
@@ -28,11 +33,26 @@ it.each([
   ['get pods --selector ""', 0],
   ['get --raw /readyz', 0],
   ['api-resources --no-headers', 0],
+  ['get -f - -o json </root/map', 0],
+  ['apply -f - </root/map', 0],
+  ['apply -f - -n other --dry-run=server -o json </root/block', 0],
+  ['label cm missing a=b', 1],
 ])('kubectl %s has the same result in the server as in its own process', async (words, code) => {
   // A start of Node.js would fail.
   const result = await asRoot(`NODE_OPTIONS=--invalid k3s kubectl ${words}`)
   expect(result.code, result.stderr).toBe(code)
   expect(result).toEqual(await withoutLauncher(words))
+})
+
+it('kubectl changes an object from the server', async () => {
+  await asRoot('export NODE_OPTIONS=--invalid; k3s kubectl label cm a x=1; k3s kubectl annotate cm a y=2')
+  const { metadata } = JSON.parse((await withoutLauncher('get cm a -o json')).stdout)
+  expect(metadata).toMatchObject({ labels: { x: '1' }, annotations: { y: '2' } })
+})
+
+it('a command that the server declines keeps its input', async () => {
+  await asRoot('cat /root/block | k3s kubectl create -f -')
+  expect((await withoutLauncher('get cm b -o "jsonpath={.data.text}"')).stdout).toBe('a\n\n')
 })
 
 it("kubectl keeps to the caller's permissions and kubeconfig", async () => {

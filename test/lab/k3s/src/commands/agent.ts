@@ -1,6 +1,7 @@
 import { loadConfig } from '../config/config.js'
 import { agentFlags } from '../config/flags.js'
 import type { Client } from '../core/client.js'
+import { stopOptimizing } from '../core/compiler.js'
 import { applyFault } from '../core/faults.js'
 import { Fatal, log, reason, sleep } from '../core/log.js'
 import { notifyReady, onStop } from '../core/notify.js'
@@ -66,4 +67,5 @@ export async function agent(argv: readonly string[]): Promise<void> {
   })
   log('info', 'k3s agent is up and running')
   notifyReady()
+  stopOptimizing()
 }

@@ -11,6 +11,7 @@ import { serverFlags } from '../config/flags.js'
 import { releaseLease } from '../controllers/lease.js'
 import { startControllers } from '../controllers/start.js'
 import { createClient } from '../core/client.js'
+import { stopOptimizing } from '../core/compiler.js'
 import { applyFault } from '../core/faults.js'
 import { controlPorts, openLocalPorts } from '../core/localPorts.js'
 import { Fatal, log, reason } from '../core/log.js'
@@ -135,6 +136,7 @@ export async function server(argv: readonly string[]): Promise<void> {
   })
   log('info', 'k3s is up and running')
   notifyReady()
+  stopOptimizing()
 }
 
 function portsOf({ config, store }: ServerContext): number[] {

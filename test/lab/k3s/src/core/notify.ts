@@ -1,5 +1,4 @@
 import { execFile } from 'node:child_process'
-import { setFlagsFromString } from 'node:v8'
 import { knobs } from './faults.js'
 import { log } from './log.js'
 
@@ -13,8 +12,6 @@ export function requireCore(): void {
 /** Reports readiness to systemd. systemd-notify sends the message on behalf of its parent, which is this process. */
 export function notifyReady(): void {
   readyAt = Date.now()
-  // The optimizing compiler costs a service more than it saves. An earlier flag would invalidate the code cache of Node.js.
-  setFlagsFromString('--max-optimized-bytecode-size=0')
   if (process.env.NOTIFY_SOCKET === undefined) return
   execFile('systemd-notify', ['--ready'], { timeout: 5000 }, (error) => {
     if (error !== null) log('error', `systemd-notify: ${error.message}`)

@@ -5,12 +5,13 @@ import { parseObjects } from '../controllers/manifests.js'
 import { CommandError } from '../core/log.js'
 import { type Connection, ServerError } from './connection.js'
 import { type Args, flag } from './flags.js'
+import type { Streams } from './streams.js'
 
 /** Converts a stream of JSON objects to YAML documents. */
 const asYaml = (text: string): string => text.replaceAll('}\n{', '}\n---\n{')
 
 /** Reads the objects from all -f files, where `-` is stdin. */
-export async function objectsOf(args: Args): Promise<KubeObject[]> {
+export async function objectsOf(args: Args, streams: Streams): Promise<KubeObject[]> {
   const files = args.flags.get('filename') ?? []
   if (files.length === 0) throw new CommandError('error: must specify one of -f and -k')
   const objects: KubeObject[] = []
@@ -25,7 +26,9 @@ export async function objectsOf(args: Args): Promise<KubeObject[]> {
             .map((name) => `${file}/${name}`)
         : [file]
     for (const name of names.sort())
-      objects.push(...(await parseObjects(asYaml(fs.readFileSync(name === '-' ? 0 : name, 'utf8')))))
+      objects.push(
+        ...(await parseObjects(asYaml(name === '-' ? streams.readStdin() : fs.readFileSync(name, 'utf8')))),
+      )
   }
   if (objects.length === 0) throw new CommandError('error: no objects passed to apply')
   for (const object of objects)
@@ -67,16 +70,21 @@ export function filterByNamespace(
 const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration'
 
 /** Implements `kubectl apply -f`. */
-export async function apply(connection: Connection, args: Args): Promise<void> {
-  const { accepted, problems } = filterByNamespace(args, await objectsOf(args))
+export async function apply(connection: Connection, args: Args, streams: Streams): Promise<void> {
+  const { accepted, problems } = filterByNamespace(args, await objectsOf(args, streams))
   const items: unknown[] = []
-  for (const object of accepted) items.push(await applyOne(connection, args, object))
+  for (const object of accepted) items.push(await applyOne(connection, args, object, streams))
   if (flag(args, 'output') === 'json')
-    process.stdout.write(`${JSON.stringify({ apiVersion: 'v1', kind: 'List', items })}\n`)
+    streams.stdout.write(`${JSON.stringify({ apiVersion: 'v1', kind: 'List', items })}\n`)
   if (problems.length > 0) throw new CommandError(problems.join('\n'))
 }
 
-async function applyOne(connection: Connection, args: Args, given: KubeObject): Promise<unknown> {
+async function applyOne(
+  connection: Connection,
+  args: Args,
+  given: KubeObject,
+  streams: Streams,
+): Promise<unknown> {
   const { resource, namespace, label } = locateObject(args, given)
   const path = pathOf(resource, namespace, given.metadata.name)
   const old = await connection.call<KubeObject>('GET', path).catch((error: unknown) => {
@@ -95,7 +103,7 @@ async function applyOne(connection: Connection, args: Args, given: KubeObject): 
       ? connection.call('PATCH', path, patch)
       : connection.call('POST', pathOf(resource, namespace), object))
   if (!args.flags.has('output'))
-    process.stdout.write(`${label} ${old === undefined ? 'created' : same ? 'unchanged' : 'configured'}\n`)
+    streams.stdout.write(`${label} ${old === undefined ? 'created' : same ? 'unchanged' : 'configured'}\n`)
   return merged
 }
 
@@ -112,18 +120,18 @@ function withRemovals(wanted: unknown, last: unknown): unknown {
 }
 
 /** Implements `kubectl create -f` and `kubectl create namespace NAME`. */
-export async function create(connection: Connection, args: Args): Promise<void> {
+export async function create(connection: Connection, args: Args, streams: Streams): Promise<void> {
   const [kind, name] = args.words
   const isNamespace = kind === 'namespace' || kind === 'ns'
   const objects =
     isNamespace && name !== undefined
       ? [{ apiVersion: 'v1', kind: 'Namespace', metadata: { name } }]
-      : await objectsOf(args)
+      : await objectsOf(args, streams)
   const { accepted, problems } = filterByNamespace(args, objects)
   for (const object of accepted) {
     const { resource, namespace, label } = locateObject(args, object)
     await connection.call('POST', pathOf(resource, namespace), object)
-    process.stdout.write(`${label} created\n`)
+    streams.stdout.write(`${label} created\n`)
   }
   if (problems.length > 0) throw new CommandError(problems.join('\n'))
 }

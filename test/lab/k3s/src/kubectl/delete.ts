@@ -4,14 +4,15 @@ import { filterByNamespace, locateObject, objectsOf } from './apply.js'
 import { type Connection, ServerError } from './connection.js'
 import { type Args, flag, isOn } from './flags.js'
 import { fetchObjects, namespaceOf, parseResourceQueries } from './get.js'
+import type { Streams } from './streams.js'
 
 /** Implements `kubectl delete`. */
-export async function remove(connection: Connection, args: Args): Promise<void> {
+export async function remove(connection: Connection, args: Args, streams: Streams): Promise<void> {
   const path = flag(args, 'raw')
   if (path !== undefined) return void (await connection.call('DELETE', path))
   const problems: string[] = []
   if (args.flags.has('filename')) {
-    const selection = filterByNamespace(args, await objectsOf(args))
+    const selection = filterByNamespace(args, await objectsOf(args, streams))
     problems.push(...selection.problems)
     for (const object of selection.accepted) {
       const { resource, namespace } = locateObject(args, object)

@@ -3,6 +3,7 @@ import { CommandError } from '../core/log.js'
 import type { Connection } from './connection.js'
 import { type Args, flag, isOn } from './flags.js'
 import { fetchObjects, namespaceOf, parseResourceQueries, requireResource } from './get.js'
+import type { Streams } from './streams.js'
 
 /** The label or annotation changes on a command line: values to set, and keys to remove. */
 export interface Changes {
@@ -47,6 +48,7 @@ async function resolveTargets(
 async function editMap(
   connection: Connection,
   args: Args,
+  streams: Streams,
   field: 'labels' | 'annotations',
   pastTenseVerb: string,
 ): Promise<void> {
@@ -73,14 +75,14 @@ async function editMap(
       : field === 'labels'
         ? 'not labeled'
         : pastTenseVerb
-    process.stdout.write(`${resource.kind.toLowerCase()}/${object.metadata.name} ${word}\n`)
+    streams.stdout.write(`${resource.kind.toLowerCase()}/${object.metadata.name} ${word}\n`)
   }
 }
 
-export const label = (connection: Connection, args: Args): Promise<void> =>
-  editMap(connection, args, 'labels', 'labeled')
-export const annotate = (connection: Connection, args: Args): Promise<void> =>
-  editMap(connection, args, 'annotations', 'annotated')
+export const label = (connection: Connection, args: Args, streams: Streams): Promise<void> =>
+  editMap(connection, args, streams, 'labels', 'labeled')
+export const annotate = (connection: Connection, args: Args, streams: Streams): Promise<void> =>
+  editMap(connection, args, streams, 'annotations', 'annotated')
 
 interface Taint {
   key: string
@@ -133,7 +135,7 @@ export function changeTaints(
 }
 
 /** Implements `kubectl taint nodes NAME …`. */
-export async function taint(connection: Connection, args: Args): Promise<void> {
+export async function taint(connection: Connection, args: Args, streams: Streams): Promise<void> {
   const isTaint = (word: string): boolean =>
     /[=:]|-$/.test(word) && !word.includes('/') ? true : /:/.test(word) || /-$/.test(word)
   const words = args.words.filter((word, i) => i > 0 && isTaint(word) && /[:]|[^-]-$/.test(word))
@@ -147,18 +149,18 @@ export async function taint(connection: Connection, args: Args): Promise<void> {
     await connection.call('PATCH', pathOf(nodes, undefined, node.metadata.name), {
       spec: { taints: taints.length === 0 ? null : taints },
     })
-    process.stdout.write(
+    streams.stdout.write(
       `node/${node.metadata.name} ${words.every((word) => word.endsWith('-')) ? 'untainted' : 'tainted'}\n`,
     )
   }
 }
 
 /** Implements `kubectl patch TYPE NAME -p …`, always as a merge patch. */
-export async function patch(connection: Connection, args: Args): Promise<void> {
+export async function patch(connection: Connection, args: Args, streams: Streams): Promise<void> {
   const [kind = '', named] = args.words[0]?.includes('/') === true ? args.words[0].split('/') : args.words
   const resource = requireResource(kind)
   const { parse } = await import('yaml')
   const body: unknown = parse(flag(args, 'patch') ?? '')
   await connection.call('PATCH', pathOf(resource, namespaceOf(args), named ?? ''), body)
-  process.stdout.write(`${resource.kind.toLowerCase()}/${named} patched\n`)
+  streams.stdout.write(`${resource.kind.toLowerCase()}/${named} patched\n`)
 }

@@ -11,10 +11,8 @@ import { locateObject, objectsOf } from './apply.js'
 import { type Connection, ServerError, statusError } from './connection.js'
 import { type Args, durationMs, flag, isOn } from './flags.js'
 import { renderJsonPath, select } from './jsonpath.js'
+import type { Streams } from './streams.js'
 import { objectRows, renderTable } from './table.js'
-
-/** The output of a command: that of the process, or buffers in resident.ts. */
-export type Streams = Record<'stdout' | 'stderr', { write(text: string): unknown }>
 
 /** A resource and the requested object names. An empty list selects all objects. */
 export interface ResourceQuery {
@@ -108,7 +106,7 @@ export async function apiResources(connection: Connection, _args: Args, streams:
 async function getFiles(connection: Connection, args: Args, streams: Streams): Promise<void> {
   const missing: string[] = []
   const groups: { resource: Resource; objects: KubeObject[] }[] = []
-  for (const object of await objectsOf(args)) {
+  for (const object of await objectsOf(args, streams)) {
     const { resource, namespace } = locateObject(args, object)
     const scope = { words: [], flags: new Map([['namespace', [namespace]]]) }
     groups.push({

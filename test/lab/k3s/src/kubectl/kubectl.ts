@@ -2,7 +2,7 @@ import { CommandError } from '../core/log.js'
 import { standInNotice, version } from '../core/version.js'
 import { type Connection, openConnection } from './connection.js'
 import { type Args, flag, isOn, parseArgs } from './flags.js'
-import type { Streams } from './get.js'
+import { processStreams, type Streams } from './streams.js'
 
 type Verb = (connection: Connection, args: Args, streams: Streams) => Promise<void>
 
@@ -37,7 +37,7 @@ export async function kubectl(argv: readonly string[]): Promise<void> {
   const load = verbs[verb]
   if (load === undefined) throw new CommandError(`error: unknown command "${verb}" for "kubectl"`)
   const run = await load()
-  await run(await openConnection(args), args, process)
+  await run(await openConnection(args), args, processStreams)
 }
 
 async function clusterInfo(connection: Connection): Promise<void> {

@@ -3,30 +3,37 @@ import fs from 'node:fs'
 import net from 'node:net'
 import { hostPath, writeIfChanged } from '../core/files.js'
 import { CommandError } from '../core/log.js'
+import { apply } from './apply.js'
 import { openConnection } from './connection.js'
+import { annotate, label } from './edit.js'
 import { parseArgs } from './flags.js'
 import { apiResources, get } from './get.js'
 
-/** Only reads, so that the launcher can repeat a command whose reply was lost. */
+/** Only idempotent commands, so that the launcher can repeat a command whose reply was lost. */
 const verbs = new Map([
   ['get', get],
   ['api-resources', apiResources],
+  ['apply', apply],
+  ['annotate', annotate],
+  ['label', label],
 ])
 
 /** These flags need the caller's files, lifetime or network connection. */
-const localFlags = ['filename', 'kubeconfig', 'server', 'watch']
+const localFlags = ['kubeconfig', 'server', 'watch']
 
 /** Returns the reply to a command, or '' if it needs a process of its own. */
-async function replyTo(argv: readonly string[]): Promise<string> {
+async function replyTo(argv: readonly string[], stdin: string): Promise<string> {
   const { words, flags } = parseArgs(argv)
   const run = verbs.get(words[0] ?? '')
   if (run === undefined || localFlags.some((name) => flags.has(name))) return ''
+  if (flags.get('filename')?.some((name) => name !== '-' || stdin === '')) return ''
   const args = { words: words.slice(1), flags }
   let code = 0
   let stdout = ''
   let stderr = ''
   try {
     await run(await openConnection(args), args, {
+      readStdin: () => stdin,
       stdout: { write: (text) => (stdout += text) },
       stderr: { write: (text) => (stderr += text) },
     })
@@ -39,8 +46,8 @@ async function replyTo(argv: readonly string[]): Promise<string> {
 }
 
 /**
- * Runs kubectl's reads for launcher.sh. They use the kubeconfig and the API as any other call does. A request has the key, the
- * number of arguments and the arguments, each ended by NUL. Only root can read the key. Returns a function that stops the listener.
+ * Runs kubectl's commands for launcher.sh. They use the kubeconfig and the API as any other call does. A request has the key, stdin,
+ * the number of arguments and the arguments, each ended by NUL. Only root can read the key. Returns a function that stops the listener.
  */
 export function serveKubectl(): () => void {
   const file = hostPath('/run/k3s/standin-kubectl')
@@ -50,9 +57,9 @@ export function serveKubectl(): () => void {
     socket.on('error', () => socket.destroy())
     socket.setEncoding('utf8').on('data', async (chunk) => {
       request += chunk
-      const [givenKey, count, ...argv] = request.split('\0').slice(0, -1)
+      const [givenKey, stdin = '', count, ...argv] = request.split('\0').slice(0, -1)
       if (argv.length !== Number(count)) return
-      socket.end(givenKey === key ? await replyTo(argv).catch(() => '') : '')
+      socket.end(givenKey === key ? await replyTo(argv, stdin).catch(() => '') : '')
     })
   })
   server.listen(0, '127.0.0.1', () =>
