@@ -5,6 +5,7 @@ import { v8Flags } from './scripts/bundle/v8-flags.js'
 import { comparisonProjects, scenarioProjects } from './test/projects.js'
 import { LongestFirst } from './test/sequence.js'
 import { constantImports } from './test/workers/constant-imports.js'
+import { cacheOnlyWorkers } from './test/workers/module-cache.js'
 
 /** Runs in tests leave no journal and no connection behind, and behave the same with or without Ansible. */
 const env = {
@@ -26,7 +27,7 @@ const alias = {
 
 /** Delays the optimizing compiler as the built program does. */
 const execArgv = (v8Flags[Number.parseInt(process.versions.node, 10)] ?? [])
-  .slice(0, 1)
+  .filter(([name]) => !name.startsWith('heap-'))
   .map(([name, , tuned]) => `--${name}=${tuned}`)
 
 export const unit = {
@@ -76,10 +77,14 @@ const long = {
   server: { deps: { external: [/\/dist\/runner\//] } },
 }
 
+/** Each stage of a test run would otherwise transform all sources again. */
+const experimental = { fsModuleCache: true }
+
 const testsIn = (...folders: string[]): string[] => folders.map((folder) => `test/${folder}/**/*.test.ts`)
 
 export default defineConfig({
   test: {
+    experimental,
     sequence: { sequencer: LongestFirst },
     projects: [
       {
@@ -124,6 +129,6 @@ export default defineConfig({
       ...Object.entries({ ...scenarioProjects, ...comparisonProjects }).map(([name, file], index) => ({
         test: { ...long, name, include: [file], sequence: { groupOrder: 5 + index } },
       })),
-    ].map((project) => ({ ...project, plugins: [constantImports] })),
+    ].map(({ test }) => ({ test: { ...test, experimental }, plugins: [constantImports, cacheOnlyWorkers] })),
   },
 })
