@@ -117,7 +117,7 @@ export const wipeHost = async (dir: string, host: HostRecord): Promise<void> => 
   const { merged, upper, work, disk, seeded } = hostFiles(dir, host.name)
   await unmountUnder(merged)
   rmSync(seeded, { force: true })
-  for (const folder of [upper, work, disk]) await removeTree(folder)
+  await removeTree(upper, work, disk)
 }
 
 /** Returns the SSH banner of a host, or '' if port 22 does not accept within a second or then stays silent. */

@@ -38,10 +38,10 @@ export const unmountUnder = async (dir: string): Promise<void> => {
   throw new LabError(`${currentMounts(dir)[0]} cannot be unmounted: \`fuser -vm\` tells who uses it`)
 }
 
-/** Deletes a directory without crossing mount points. Everything below it is unmounted first. */
-export const removeTree = async (dir: string): Promise<void> => {
-  await unmountUnder(dir)
-  await runOrThrow('rm', ['-rf', '--one-file-system', '--', dir], { timeoutMs: 120_000 })
+/** Deletes directories without crossing mount points. Everything below them is unmounted first. */
+export const removeTree = async (...dirs: string[]): Promise<void> => {
+  for (const dir of dirs) await unmountUnder(dir)
+  await runOrThrow('rm', ['-rf', '--one-file-system', '--', ...dirs], { timeoutMs: 120_000 })
 }
 
 /** Removes the lock and the propagation directory that a killed systemd-nspawn leaves in /run. */

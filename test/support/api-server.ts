@@ -12,8 +12,8 @@ import { promisify } from 'node:util'
 export const kubernetesTools = resolve(import.meta.dirname, '../../.lab-kubernetes')
 export const hasKubernetes = existsSync(join(kubernetesTools, 'installed'))
 
-/** Go's garbage collector would take a quarter of the CPU time of each call of kubectl and Helm. */
-export const lateCollection = { GOGC: 'off', GOMEMLIMIT: '512MiB' }
+/** Go's garbage collector and idle threads would take over a quarter of the CPU time of each call of kubectl and Helm. */
+export const goSettings = { GOGC: 'off', GOMEMLIMIT: '512MiB', GOMAXPROCS: '1' }
 
 /** A real kube-apiserver and etcd on loopback. Without `controllers`, only tests change an object's status. */
 export interface ApiServer {
@@ -27,7 +27,7 @@ export interface ApiServer {
 export async function startApiServer({ controllers = false, flags: more = {} } = {}): Promise<ApiServer> {
   const home = mkdtempSync(join(tmpdir(), 'tsplay-api-'))
   const env = {
-    ...lateCollection,
+    ...goSettings,
     HOME: home,
     KUBECONFIG: join(home, 'kubeconfig'),
     PATH: `${kubernetesTools}/server/bin:${process.env.PATH}`,

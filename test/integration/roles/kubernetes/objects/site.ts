@@ -6,9 +6,9 @@ import { object } from '../../../../real/objects/samples.js'
 import { Site } from '../../../../real/objects/site.js'
 import {
   type ApiServer,
+  goSettings,
   hasKubernetes,
   kubernetesTools,
-  lateCollection,
   startApiServer,
 } from '../../../../support/api-server.js'
 
@@ -49,7 +49,7 @@ export function applyPlaybook(helm: string): string {
     { set_fact: vars },
     {
       block: [{ include_role: { name: 'kube_addons', tasks_from: 'objects' } }],
-      environment: { HOME: server.home, ...lateCollection },
+      environment: { HOME: server.home, ...goSettings },
     },
     { import_role: { name: 'kube_plan' } },
   )
