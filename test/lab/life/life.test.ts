@@ -63,10 +63,10 @@ const expectNoChanges = async (playbook: string, ...args: string[]): Promise<voi
   )
   expect(changed, `${playbook}.yaml ${args.join(' ')} once more`).toEqual([])
 }
-/** Runs a playbook twice and expects no changes the second time. */
+/** Runs a playbook. The nightly tests run it again, and expect no changes. */
 const expectConverges = async (playbook: string, ...args: string[]): Promise<PlayResult> => {
   const ran = await expectSuccess(playbook, ...args)
-  await expectNoChanges(playbook, ...args)
+  if (isNightly) await expectNoChanges(playbook, ...args)
   return ran
 }
 

@@ -35,12 +35,9 @@ const wholeTree = (commit: string): Copy => [commit, ['playbooks', 'roles']]
 
 const usedHostRoles = hostRoles.filter((role) => !/api_vip|node_conformance/.test(role))
 
-const copies: readonly Copy[] = [
-  wholeTree(lastRelease),
-  ['2eb7145b', usedHostRoles],
-  [lastRelease, ['playbooks']],
-]
+const copies: readonly Copy[] = [wholeTree(lastRelease), ['2eb7145b', usedHostRoles]]
 const nightlyCopies: readonly Copy[] = [
+  [lastRelease, ['playbooks']],
   wholeTree('21e45395'),
   ['21e45395', ['roles/k3s_service', 'roles/k3s_addons']],
   ...earlierReleases.slice(1, -1).map(wholeTree),

@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { Summary } from '../../../roles/kube_plan/lib/summary.js'
+import { isNightly } from '../../nightly.js'
 import { leftovers } from '../../real/leftovers.js'
 import { k3sHosts } from '../k3s/hosts.js'
 import { openLab } from '../lab.js'
@@ -49,15 +50,8 @@ it('plans a new cluster, and prints the kubectl commands after creating it', asy
 })
 
 describe('the plan lists exactly the nodes that the run restarts, and hides secrets', () => {
-  // The edits accumulate from row to row.
-  it.each<[string, Record<string, unknown>, Record<string, unknown>, string[], string]>([
-    [
-      'after changing a setting for all servers',
-      vars,
-      { k3s_disable: ['traefik'] },
-      ['server-1'],
-      'disable: (not set) → traefik',
-    ],
+  type Row = [title: string, target: object, edit: object, restarted: string[], line: string]
+  const rows: Row[] = [
     [
       'after adding a node label',
       secondAgent,
@@ -71,6 +65,29 @@ describe('the plan lists exactly the nodes that the run restarts, and hides secr
       { server_config_yaml: 'etcd-s3-secret-key: S3CRET-1' },
       ['server-1'],
       'etcd-s3-secret-key: (not set) → ***',
+    ],
+    [
+      'after changing the certificate of a registry',
+      firstAgent,
+      { registry_files: [certificate] },
+      ['agent-1'],
+      'registry.pem changes',
+    ],
+    [
+      'after changing a setting for all agents',
+      vars,
+      { agent_config_yaml: 'debug: true' },
+      ['agent-1', 'agent-2'],
+      'debug: (not set) → true',
+    ],
+  ]
+  const nightlyRows: Row[] = [
+    [
+      'after changing a setting for all servers',
+      vars,
+      { k3s_disable: ['traefik'] },
+      ['server-1'],
+      'disable: (not set) → traefik',
     ],
     [
       'after changing the service environment',
@@ -87,27 +104,16 @@ describe('the plan lists exactly the nodes that the run restarts, and hides secr
       'registries.yaml changes',
     ],
     [
-      'after changing the certificate of a registry',
-      firstAgent,
-      { registry_files: [certificate] },
-      ['agent-1'],
-      'registry.pem changes',
-    ],
-    [
       'after changing k3s_files',
       secondAgent,
       { k3s_files: { 'key.txt': 'S3CRET-4' } },
       ['agent-2'],
       'files/key.txt changes',
     ],
-    [
-      'after changing a setting for all agents',
-      vars,
-      { agent_config_yaml: 'debug: true' },
-      ['agent-1', 'agent-2'],
-      'debug: (not set) → true',
-    ],
-  ])('%s', async (_, target, edit, restarted, line) => {
+  ]
+
+  // The edits accumulate from row to row.
+  it.each(isNightly ? [...nightlyRows, ...rows] : rows)('%s', async (_, target, edit, restarted, line) => {
     Object.assign(target, edit)
     const before = await k3sPids()
     const checked = await run('cluster', '--check', '--diff')

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { isNightly } from '../../../nightly.js'
 import { watchDisks } from '../disks.js'
 import { failures, type PlayResult } from '../play.js'
 import { hosts, type OperatedCluster } from './cluster.js'
@@ -8,17 +9,19 @@ import { hosts, type OperatedCluster } from './cluster.js'
 /** The variables that give each playbook work to do. Playbooks that need input files are checked in their own tests. */
 const playbooks: Record<string, string[]> = {
   backup: [],
-  certificates: ['rotate=true'],
   token: [],
   'secrets-encryption': ['rotate=true'],
-  kubeconfig: [],
-  stop: ['kill=true'],
-  start: [],
-  reboot: ['drain=true'],
   upgrade: ['k3s_version=v1.34.2+k3s1'],
   scale: ['prune=true'],
   'remove-node': ['node=server-1'],
   reset: ['confirm=yes'],
+  ...(isNightly && {
+    certificates: ['rotate=true'],
+    kubeconfig: [],
+    stop: ['kill=true'],
+    start: [],
+    reboot: ['drain=true'],
+  }),
 }
 
 /** Runs a playbook in check mode, and expects it to succeed without writing anything or restarting k3s. */
