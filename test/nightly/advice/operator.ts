@@ -1,4 +1,4 @@
-import { readFileSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect } from 'vitest'
 import { parse, stringify } from 'yaml'
@@ -17,8 +17,11 @@ export const lab = openLab(ourLabDir())
 export const sh = async (host: string, script: string) => (await k3sHosts(lab).sh(host, script)).text.trim()
 export const kubectl = (words: string) => sh('server-1', `k3s kubectl ${words}`)
 
+/** In the lab's folder, another test's inventory such as addons.yaml would replace the playbook of a command. */
+const cwd = join(lab.dir, 'advice')
+
 /** It is not the default inventory, so an advised command works only if it names this file. */
-const path = join(lab.dir, 'advice.yaml')
+const path = join(cwd, 'advice.yaml')
 
 /** Writes the inventory of a server and an agent. */
 export function writeInventory(): void {
@@ -27,6 +30,7 @@ export function writeInventory(): void {
   for (const group of ['server', 'agent'] as const)
     children[group].hosts = { [`${group}-1`]: children[group].hosts[`${group}-1`]! }
   Object.assign(vars, { airgap_dir: join(lab.dir, 'k3s'), k3s_version: 'v1.34.2+k3s1' })
+  mkdirSync(cwd, { recursive: true })
   writeFileSync(path, stringify(inventory))
 }
 
@@ -49,16 +53,12 @@ async function run(line: string, files = filesOfRun()): Promise<Screen> {
   const stream = { write: (more: string) => (text += more) }
   const signal = AbortSignal.timeout(280_000)
   try {
-    const { options, commandForm } = playbookRun(
-      playbookCommand(argv[0]!)!,
-      argv.slice(1),
-      join(lab.dir, 'k3s'),
-    )
+    const { options, commandForm } = playbookRun(playbookCommand(argv[0]!)!, argv.slice(1), cwd)
     const streams = { stdout: stream, stderr: stream, colour: false, ask: async () => 'yes' }
     const signals = { stop: signal, abort: signal, interrupt: () => undefined }
     const code = await runApp(
       { ...options, isInteractive: false },
-      { ...streams, ...signals, argv, commandForm, files, cwd: lab.dir },
+      { ...streams, ...signals, argv, commandForm, files, cwd },
     )
     return { line, code, text }
   } catch (error) {
