@@ -5,7 +5,9 @@ import { subjects } from './generate.js'
 const acl = 'setfacl -d -m u:daemon:rwx'
 const tree = 'mkdir -p s/sub/deep; echo a > s/a; echo b > s/sub/b; echo c > s/sub/deep/c'
 const treeWithAcls = `${tree}; setfacl -m u:bin:rwx s s/a s/sub/b s/sub/deep; ${acl} s/sub`
-const archive = `${tree}; tar -cf a.tar --mtime=2020-01-01 s`
+/** The time is fixed, so that both hosts get the same archive. */
+const tar = 'tar -cf a.tar --mtime=2020-01-01'
+const archive = `${tree}; ${tar} s`
 const remote = { src: 'DIR/s/', dest: 'DIR/f', remote_src: true }
 const unpack = { src: 'DIR/a.tar', dest: 'DIR/f', remote_src: true }
 const text = { content: 'new', dest: 'DIR/f' }
@@ -41,9 +43,9 @@ const rows: [module: string, args: Data, setup: string, user?: string][] = [
   [
     'unarchive',
     { ...unpack, extra_opts: ['--no-same-owner'] },
-    `${tree}; tar -cf a.tar s/a; install -d -m 2775 -g adm f/s`,
+    `${tree}; ${tar} s/a; install -d -m 2775 -g adm f/s`,
   ],
-  ['unarchive', unpack, `${tree}; tar -cf a.tar s/sub/b; mkdir f; ${acl} f`],
+  ['unarchive', unpack, `${tree}; ${tar} s/sub/b; mkdir f; ${acl} f`],
   // useradd ignores these for a system account.
   ['user', { name: 't1a', system: true, password_expire_account_disable: 30 }, ':'],
   ['user', { name: 't1b', system: true, expires: 2_208_988_800 }, ':'],
