@@ -1,10 +1,17 @@
 import { execFileSync } from 'node:child_process'
 import { resolve } from 'node:path'
 
-export const lastRelease = 'd93b57fd'
+export const lastRelease = 'acbcdf00'
 
 /** The commits in test/recorded/releases. Each archive is `git archive COMMIT playbooks roles ':!*.md'`. */
-export const earlierReleases = ['21e45395', '198d1ad6', '768b2395', '2eb7145b', lastRelease] as const
+export const earlierReleases = [
+  '21e45395',
+  '198d1ad6',
+  '768b2395',
+  '2eb7145b',
+  'd93b57fd',
+  lastRelease,
+] as const
 
 export const hostRoles = [
   'api_vip',

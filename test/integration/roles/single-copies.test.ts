@@ -16,12 +16,14 @@ const load = (cwd: string, inventory: string, playbook: string, variables = {}) 
     files: filesOfRun(),
   })
 
-/** Of the last release, CI loads only these roles. */
+/** Of the later releases, CI loads only these roles. */
 const sample = ['firewall', 'kube_plan', 'k3s_server', 'kubeadm_node']
 
 it.each([
   ...hostRoles.map((path) => [basename(path), '2eb7145b']),
-  ...(isNightly ? rolesOfRelease(lastRelease) : sample).map((role) => [role, lastRelease]),
+  ...['d93b57fd', lastRelease].flatMap((commit) =>
+    (isNightly ? rolesOfRelease(commit) : sample).map((role) => [role, commit]),
+  ),
 ])('apply loads with a single copy of %s from %s', (role, commit) => {
   const cwd = copyFromRelease(commit, temporaryFolder(), [`roles/${role}`])
   for (const inventory of ['ha', 'kubeadm'])

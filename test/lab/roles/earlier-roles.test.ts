@@ -45,6 +45,8 @@ const nightlyCopies: readonly Copy[] = [
   ['2eb7145b', ['playbooks']],
   ...eachRole('2eb7145b', ['k3s_distribution', 'k3s_service', 'kube_addons']),
   ...eachRole(lastRelease, ['k3s_distribution', 'k3s_service', 'kube_addons']),
+  ['d93b57fd', ['playbooks']],
+  ...eachRole('d93b57fd', ['k3s_distribution', 'k3s_service', 'kube_addons']),
   ['198d1ad6', ['playbooks']],
   ['768b2395', ['playbooks']],
   ...eachRole('21e45395', ['cgroup_driver', 'k3s_agent', 'k3s_server', 'node_prep', 'preflight']),
@@ -71,7 +73,7 @@ it.each(isNightly ? [...copies, ...nightlyCopies] : copies)(
       expect(created.output, 'a task of the copy').toContain(`${cwd}/${path}/`)
     const nodes = await k3sHosts(lab).sh('server-1', 'k3s kubectl get nodes --no-headers')
     expect(nodes.text.match(/ Ready /g)).toHaveLength(2)
-    if (['768b2395', '2eb7145b', lastRelease].includes(commit) && paths.includes('roles')) {
+    if (['768b2395', '2eb7145b', 'd93b57fd', lastRelease].includes(commit) && paths.includes('roles')) {
       const pids = () =>
         Promise.all(hosts.map((host) => k3sHosts(lab).sh(host, 'systemctl show -P MainPID k3s k3s-agent')))
       const before = await pids()
