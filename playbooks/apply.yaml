@@ -9,6 +9,7 @@
   options:
     prune_nodes: { type: bool, flag: prune, abbreviates: true, description: also remove the nodes that you removed from the inventory }
     kubeconfig: { type: path, description: also add the cluster to this kubeconfig }
+    cluster_force_drain: { type: bool, flag: force-drain, description: continue if a drain fails or takes too long }
     force: { type: bool, flag: force-changes, description: 'continue after a slow drain or with a weakened etcd; with kubeadm, also drop edits of the static pods' }
     discard_settings: { type: bool, description: accept the loss of node settings that tsplay did not write }
     discard_volumes: { type: bool, description: accept the loss of the volumes on nodes that leave or were reinstalled }

@@ -8,6 +8,7 @@
     discard_settings: { type: bool, description: accept the loss of node settings that tsplay did not write }
     discard_volumes: { type: bool, description: let a reinstalled host replace a node that had volumes }
     discard_data: { type: bool, description: accept the loss of your objects with a disabled component of k3s }
+    cluster_force_drain: { type: bool, flag: force-drain, description: continue if a drain fails or takes too long }
     cluster_skip_unreachable: { type: bool, flag: skip-unreachable, description: continue without agents that do not respond }
   plan: ask
   possible_values:

@@ -5,12 +5,14 @@
     Kubernetes and the container runtime are held back. With --check, it lists the pending updates.
   listed: { Change nodes: 24 }
   examples:
-    - tsplay patch --limit agent-1 --check
+    - tsplay patch agent-1 agent-2 --check
     - tsplay patch --batch 2
   options:
+    cluster_named_nodes: { type: str, flag: node, value: NODE, argument: true, several: true, needs_declaration: true, description: 'the nodes to update, or their hosts (all)' }
     drain: { type: bool, flag: no-drain, description: do not drain the nodes }
     with_etcd: { type: bool, description: 'also update the separate etcd hosts, one at a time' }
     batch: { type: amount, description: 'how many agents are updated at once, such as 3 or 25% (cluster_agents_at_once)' }
+    cluster_force_drain: { type: bool, flag: force-drain, description: continue if a drain fails or takes too long }
     cluster_skip_unreachable: { type: bool, flag: skip-unreachable, description: continue without agents that do not respond }
   plan: ask
   possible_values:
@@ -21,8 +23,10 @@
 - import_playbook: parts/shared/survey.yaml
   vars: { kube_configures: false }
 
+- import_playbook: parts/shared/select.yaml
+
 - import_playbook: parts/shared/skip.yaml
-  vars: { kube_skip_misses: its package updates }
+  vars: { kube_skip_except: <%= kubeUnselected(groups) %>, kube_skip_misses: its package updates }
 
 - name: Find the pending updates
   hosts: "<%= [...kube_hosts, ...toBool(vars.with_etcd ?? false) ? kubeadm_etcd_hosts : []] %>"

@@ -4,10 +4,12 @@
     A server reboots only while all other etcd members work. After a failure or an interruption, the same command continues.
   listed: { Change nodes: 25 }
   examples:
-    - tsplay reboot --limit agent-1 --drain
+    - tsplay reboot agent-1 agent-2 --drain
     - tsplay reboot --batch 25%
   options:
+    cluster_named_nodes: { type: str, flag: node, value: NODE, argument: true, several: true, needs_declaration: true, description: 'the nodes to reboot, or their hosts (all)' }
     drain: { type: bool, description: drain each node first }
+    cluster_force_drain: { type: bool, flag: force-drain, description: 'drain, and continue if that fails or takes too long' }
     with_etcd: { type: bool, description: 'also reboot the separate etcd hosts, one at a time' }
     batch: { type: amount, description: 'how many agents reboot at once, such as 3 or 25% (cluster_agents_at_once)' }
     min_uptime: { type: int, value: SECONDS, description: skip hosts that have been up for a shorter time }
@@ -21,7 +23,9 @@
 - import_playbook: parts/shared/survey.yaml
   vars: { kube_configures: false }
 
+- import_playbook: parts/shared/select.yaml
+
 - import_playbook: parts/shared/skip.yaml
-  vars: { kube_skip_misses: its reboot }
+  vars: { kube_skip_except: <%= kubeUnselected(groups) %>, kube_skip_misses: its reboot }
 
 - import_playbook: parts/shared/reboot.yaml

@@ -1,14 +1,15 @@
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - description: |
-    Removes one node, and uninstalls Kubernetes from it.
+    Removes nodes, and uninstalls Kubernetes from them.
     It works for every node: the first server too, and nodes whose host is down or no longer in the inventory.
   listed: { Change nodes: 23 }
   examples:
-    - tsplay remove-node agent-3
+    - tsplay remove-node agent-3 agent-4
   options:
-    node: { type: str, value: NODE, argument: true, prompted: true, description: the name of the node or of its host; node/NAME or host/NAME if a name is ambiguous }
+    node: { type: str, value: NODE, argument: true, several: true, prompted: true, description: the name of a node or of its host; node/NAME or host/NAME if a name is ambiguous }
+    cluster_force_drain: { type: bool, flag: force-drain, description: continue if a drain fails or takes too long }
     force: { type: bool, flag: force-removal, description: 'continue if the drain fails, if an etcd member leaves while another is down, or if the host of a working node is unreachable' }
-    discard_volumes: { type: bool, description: accept the loss of the volumes on the node }
+    discard_volumes: { type: bool, description: accept the loss of the volumes on the nodes }
     cluster_skip_unreachable: { type: bool, flag: skip-unreachable, description: continue without agents that do not respond }
   plan: ask
   possible_values:
@@ -32,7 +33,7 @@
   tasks:
     - name: Set the removal options
       set_fact:
-        cluster_remove_names: <%= [String(vars.node)] %>
+        cluster_remove_names: <%= kubeNodeNames(vars.node) %>
         cluster_remove_force: <%= toBool(vars.force ?? false) %>
 
     - include_role: { name: kube_skip }
@@ -41,13 +42,15 @@
 
     - import_role: { name: kube_remove, tasks_from: plan }
 
-    - name: Check that the limit includes the host to remove
+    - name: Check that the limit includes the hosts to remove
       fail:
-        msg: "--limit excludes <%= kube_removal.leave[0].host %>, so it would join again. Nothing was changed"
+        msg: "--limit excludes <%= kube_excluded.map(node => node.host).join(', ') %>, so it would join again. Nothing was changed"
         remedies:
           - { text: Run it without --limit, repeat: true, limit: null }
       run_once: true
-      when: kube_removal.leave.some(node => node.ready && node.host !== null && !ansible_play_hosts_all.includes(node.host))
+      vars:
+        kube_excluded: <%= kube_removal.leave.filter(node => node.ready && node.host !== null && !ansible_play_hosts_all.includes(node.host)) %>
+      when: kube_excluded.length > 0
 
     # Creates the groups kube_leave and kube_stay for the plays below.
     - import_role: { name: kube_remove, tasks_from: group-hosts }

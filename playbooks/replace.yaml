@@ -9,7 +9,8 @@
     pool: { type: str, value: GROUP, description: the group of agents }
     old: { type: list, value: HOSTS, description: the hosts or groups to replace; they may be down }
     replicas: { type: int, description: the size of a pool that has none in cluster_pool_sizes }
-    force: { type: bool, flag: force-drain, description: continue if a drain fails or takes too long }
+    cluster_force_drain: { type: bool, flag: force-drain, formerly: force, description: continue if a drain fails or takes too long }
+    force: { type: bool, flag: force-removal, description: 'also continue if the host of a working node is unreachable' }
     discard_volumes: { type: bool, description: accept the loss of the volumes on the nodes that leave }
     cluster_skip_unreachable: { type: bool, flag: skip-unreachable, description: continue without agents that do not respond }
   plan: ask
@@ -26,7 +27,8 @@
     cluster_scale_pool: <%= vars.pool ?? null %>
     cluster_scale_replicas: <%= vars.replicas ?? null %>
     cluster_scale_old: <%= String(vars.old ?? '').split(/[\s,]+/).filter(name => name !== '') %>
-    cluster_remove_force: <%= toBool(vars.force ?? false) %>
+    # A copy of kube_remove from before 0.8.0 cannot force only the drain.
+    cluster_remove_force: <%= toBool(vars.force ?? (vars.kube_forces_only_drain === undefined && (vars.cluster_force_drain ?? false))) %>
   tasks:
     - import_role: { name: kube_scale, tasks_from: check-replacement }
 

@@ -9,7 +9,8 @@
     pool: { type: str, value: GROUP, description: the group of agents to resize }
     replicas: { type: int, description: the number of nodes of the pool; the last hosts without volumes leave first }
     prune: { type: bool, abbreviates: true, description: also remove nodes that are not in the inventory }
-    force: { type: bool, flag: force-drain, description: continue if a drain fails or takes too long }
+    cluster_force_drain: { type: bool, flag: force-drain, formerly: force, description: continue if a drain fails or takes too long }
+    force: { type: bool, flag: force-removal, description: 'also continue if the host of a working node is unreachable, or with a weakened etcd' }
     discard_settings: { type: bool, description: accept the loss of node settings that tsplay did not write }
     discard_volumes: { type: bool, description: accept the loss of the volumes on the nodes that leave }
     cluster_skip_unreachable: { type: bool, flag: skip-unreachable, description: continue without agents that do not respond }
@@ -27,7 +28,8 @@
     cluster_scale_pool: <%= vars.pool ?? null %>
     cluster_scale_replicas: <%= vars.replicas ?? null %>
     cluster_scale_prune: <%= vars.prune ?? false %>
-    cluster_remove_force: <%= toBool(vars.force ?? false) %>
+    # A copy of kube_remove from before 0.8.0 cannot force only the drain.
+    cluster_remove_force: <%= toBool(vars.force ?? (vars.kube_forces_only_drain === undefined && (vars.cluster_force_drain ?? false))) %>
   tasks:
     - import_role: { name: kube_scale, tasks_from: check-pool }
 

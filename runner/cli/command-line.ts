@@ -9,7 +9,8 @@ function optionWords(command: string, variable: string, value: unknown): string[
   if (!option) return ['-e', `${variable}=${text}`]
   if (option.type === 'bool') return [`--${switchFor(option, booleanOf(value) ?? true)}`]
   if (text.startsWith('-')) return [`--${option.flag}=${text}`]
-  return option.argument ? [text] : [`--${option.flag}`, text]
+  if (!option.argument) return [`--${option.flag}`, text]
+  return option.several ? text.split(',') : [text]
 }
 
 /** Returns the unquoted words after `tsplay` that run a command with these variables. */

@@ -1,6 +1,7 @@
 import type { OptionRow } from '../app/options/option-table.js'
 import type { PlaybookHeader } from '../playbook/header.js'
 import { commandTable } from './command-table.js'
+import { replacedFlags } from './flags/replaced.js'
 import { resultOutput } from './flags/result.js'
 import { type Flags, flagRows, flagsOf } from './flags/table.js'
 import { headerAt, playbookFlags, replacementOf, shippedPath, shippedPlaybooks } from './playbook-docs.js'
@@ -41,7 +42,7 @@ export function playbookCommand(name: string, cwd?: string): PlaybookCommand | u
   if (!header) return undefined
   const { yes, plan, out, markdown } = reviewOptions
   const copy = cwd && replacementOf(playbook, cwd)
-  const flags = new Map([...flagsOf(header), ...(copy ? playbookFlags(copy, cwd) : [])])
+  const flags = copy ? replacedFlags(flagsOf(header), playbookFlags(copy, cwd)) : flagsOf(header)
   if (name === 'plan') {
     const listed = { under: header.listed!.under, at: header.listed!.at - 1 }
     const examples = ['tsplay plan', 'tsplay plan --out plan.json']

@@ -7,7 +7,8 @@ import { playbookFolders } from '../playbook/load.js'
 import { isVaulted } from '../secrets/vault/envelope.js'
 import { diskFiles } from '../syntax/files.js'
 import { parseYaml } from '../syntax/yaml.js'
-import { type Flags, flagsOf, placeholderOf } from './flags/table.js'
+import { declaredFlags } from './flags/replaced.js'
+import { type Flags, placeholderOf } from './flags/table.js'
 
 export function headerAt(path: string): PlaybookHeader | undefined {
   const file = diskFiles().read(path)
@@ -53,15 +54,14 @@ export const replacementOf = (name: string, cwd: string): string | undefined =>
     .find((path) => path !== shippedPath(name) && diskFiles().isFile(path) && isPlaybook(path))
 
 /**
- * Returns the flags of a playbook. A copy of an earlier shipped playbook has options without types, and gets today's.
+ * Returns the flags of a playbook.
  * @throws InputError if a flag is an option of every run
  */
 export function playbookFlags(name: string, cwd: string): Flags {
   const path = playbookPath(name, cwd)
   const header = path !== undefined && diskFiles().read(path)?.text.includes('options') && headerAt(path)
   if (!header) return new Map()
-  const shipped = [...flagsOf(headerAt(shippedPath(basename(name))))]
-  const flags = new Map([...shipped.filter(([variable]) => header.options.has(variable)), ...flagsOf(header)])
+  const flags = declaredFlags(header, headerAt(shippedPath(basename(name))))
   for (const [variable, { flag }] of flags)
     if (Object.hasOwn(optionTable, flag))
       throw usage(

@@ -1,7 +1,7 @@
 import { journalFolder } from '../app/options/journal-folder.js'
 import type { AppOptions } from '../app/options/options.js'
 import type { CommandForm } from '../app/spelling.js'
-import { Unanswered } from '../errors.js'
+import { InputError, Unanswered } from '../errors.js'
 import type { Files } from '../syntax/files.js'
 import { wantsColour } from './colour.js'
 
@@ -14,13 +14,23 @@ export interface RunRequest {
   readonly commandForm?: CommandForm
   /** Replaces the error of a question that the playbook cannot ask. */
   readonly unanswered?: Error | undefined
+  /** Added to the error for an unknown name in `--limit`. */
+  readonly limitHint?: string | undefined
   /** The command's own `--help` page, if it has one. */
   readonly help?: (() => string) | undefined
 }
 
+const withLimitHint = ({ diagnostics, exitCode }: InputError, hint: string): InputError =>
+  new InputError(
+    diagnostics.map((each) =>
+      each.code === 'pattern' && each.hint && !each.span ? { ...each, hint: `${hint}; ${each.hint}` } : each,
+    ),
+    exitCode,
+  )
+
 /** Starts a run in this process. If `argv` is given, a failed run prints the command that continues it. */
 export async function startRun(
-  { options, files, notes = [], unanswered, commandForm }: RunRequest,
+  { options, files, notes = [], unanswered, limitHint, commandForm }: RunRequest,
   argv?: readonly string[],
 ): Promise<number> {
   for (const note of notes) process.stderr.write(`${note}\n`)
@@ -37,6 +47,7 @@ export async function startRun(
     journal: journalFolder(),
     ...listenForInterrupts((text) => process.stderr.write(text)),
   }).catch((error: unknown) => {
-    throw (error instanceof Unanswered && unanswered) || error
+    if (error instanceof Unanswered) throw unanswered ?? error
+    throw error instanceof InputError && options.limit && limitHint ? withLimitHint(error, limitHint) : error
   })
 }

@@ -93,7 +93,9 @@ function matchName(inventory: Inventory, name: string, problems: Problems): stri
 }
 
 function unknownName(inventory: Inventory, name: string): Diagnostic {
-  const suggestion = didYouMean(name, [...inventory.groups.keys(), ...inventory.hosts.keys()])
+  // `web-1` means one host, and not the whole group `web`.
+  const likeGroups = [...inventory.groups.keys()].filter((group) => group !== name.replace(/[-_]?\d+$/, ''))
+  const suggestion = didYouMean(name, [...likeGroups, ...inventory.hosts.keys()])
   const groups = [...inventory.groups.keys()].join(', ')
   const hint = suggestion ? `did you mean ${suggestion}?` : `groups: ${groups}`
   return { code: 'pattern', message: `no host or group is called ${name}`, hint }

@@ -20,6 +20,12 @@ export const optionDeclaration = () =>
       .optional()
       .describe('The variables whose flags cannot be used with this one.'),
     argument: z.boolean().optional().describe('The argument of the command sets it too.'),
+    several: z.boolean().optional().describe('A str takes several values, which are joined with commas.'),
+    needs_declaration: z
+      .boolean()
+      .optional()
+      .describe('The flag is refused if a playbook without this option replaces the shipped one.'),
+    formerly: z.string().optional().describe('The variable that the flag sets in earlier copies.'),
     prompted: z.boolean().optional().describe('Without it, the playbook asks a question.'),
     exists: z.boolean().optional().describe('The path must exist.'),
     build: z.string().optional().describe('The part after + for a version that has none.'),

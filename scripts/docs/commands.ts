@@ -6,7 +6,10 @@ import { withScreens } from './screens.js'
 function optionTable(name: string): string {
   const rows = [...(playbookCommand(name)?.flags ?? [])].map(([variable, option]) => {
     const value = placeholderOf(option)
-    const forms = [...(option.argument ? [value] : []), `--${option.flag}${value ? ` ${value}` : ''}`]
+    const forms = [
+      ...(option.argument ? [`${value}${option.several ? '...' : ''}`] : []),
+      `--${option.flag}${value ? ` ${value}` : ''}`,
+    ]
     const setting = value ? variable : `${variable}=${!option.flag.startsWith('no-')}`
     return `| \`${forms.join('`, `')}\` | \`${setting}\` | ${option.description} |\n`
   })

@@ -13,6 +13,7 @@
         kubectl: <%= k3s_docker.kubectl %>
         timeout: <%= 60 * (vars.cluster_timeout_factor ?? 1) %>
       loop: <%= k3s_docker.to_drain %>
+      ignore_errors: <%= toBool(vars.cluster_force_drain ?? false) %>
 
     - name: Remove the containers and their nodes
       k3s_docker_cluster: { cluster: <%= k3s_docker_request %>, shrink: true, timeout: <%= k3s_docker_timeout %> }

@@ -3,6 +3,7 @@ import { bool } from 'tsplay/kit'
 /** The options that accept a risk, and what each lets a run do. */
 export const consents: ReadonlyMap<string, string> = new Map([
   ['force', 'pass a failed drain and other safety checks'],
+  ['cluster_force_drain', 'pass a failed drain'],
   ['discard_data', 'delete data'],
   ['discard_sources', 'delete those sources with their data'],
   ['rerun_jobs', 'repeat those Jobs'],

@@ -5,7 +5,7 @@ import { type Cluster, noEffect, refusal } from './cluster.js'
 
 interface Feature {
   readonly setting: string
-  isRequested(setting: Setting): boolean
+  isRequested(setting: Setting, run: Cluster['run']): boolean
   /** The role that implements it, and a file that earlier copies of that role lack. */
   readonly role: string
   readonly file: string
@@ -53,6 +53,16 @@ const features: readonly Feature[] = [
     file: 'lib/rules/skipped.ts',
     appliedWith: 'kube_skip',
   },
+  ...Object.entries({ kube_node: 'tasks/forced.yaml', kube_remove: 'tasks/drain.yaml' }).map(
+    ([role, file]): Feature => ({
+      setting: 'cluster_force_drain',
+      // scale.yaml and replace.yaml pass it to earlier roles as `force`.
+      isRequested: ({ value }, run) => bool.safeParse(value).data === true && !run.roles.has('kube_scale'),
+      role,
+      file,
+      appliedWith: role,
+    }),
+  ),
   {
     setting: 'print_kubeconfig',
     isRequested: ({ value }) => value === true,
@@ -73,7 +83,7 @@ const features: readonly Feature[] = [
 export const copyFindings = ({ settings, settingOf, run }: Cluster): Finding[] =>
   features.flatMap(({ setting, isRequested, role, file, appliedWith }) =>
     settings
-      .filter((at) => at.name === setting && isRequested(at))
+      .filter((at) => at.name === setting && isRequested(at, run))
       .filter((at) => at.hosts.some((host) => settingOf(host, setting) === at))
       .flatMap((at) => {
         const copy = run.copyWithout(role, file)

@@ -89,7 +89,7 @@ function stepFailure(args: NodeArgs, step: NodeStep | undefined, output: Complet
   if (blockedPods.length === 0) return new ModuleFailure(`${headline}: ${stderrTail}`, { rc: code, stderr })
   const advice =
     'Add replicas on other nodes so that the PodDisruptionBudget allows an eviction, or change the options of the drain (cluster_drain in the k3s playbooks): ' +
-    'a longer timeout, a pod_selector without these pods, or disable_eviction to ignore PodDisruptionBudgets.'
+    'a longer timeout, a pod_selector without these pods, or disable_eviction to ignore PodDisruptionBudgets. With --force-drain, a cluster command continues anyway.'
   const message = `${headline} within ${args.drain?.timeout} s:\n${heldText(blockedPods)}\n${advice}\nkubectl printed: ${stderrTail}`
   return new ModuleFailure(message, { rc: code, stderr, held: blockedPods })
 }

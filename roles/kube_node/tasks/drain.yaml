@@ -9,12 +9,16 @@
   # A caller that stops the pods anyway sets kube_stops_pods.
   failed_when:
     - kube_node_drained.failed
+    - "!toBool(vars.cluster_force_drain ?? false)"
     - cluster_upgrade_drain === 'always' || vars.kube_stops_pods === true || !/declare no controller/.test(kube_node_drained.stderr ?? '')
   register: kube_node_drained
+
+- include_tasks: forced.yaml
+  when: "!ansible_check_mode && kube_node_drained.stderr !== undefined && toBool(vars.cluster_force_drain ?? false)"
 
 - name: Report why the node was not drained
   debug:
     msg: >-
       <%= kube_node_name %> was not drained: <%= /declare no controller[^:]*: *([^\n]*)/.exec(kube_node_drained.stderr)?.[1].replace(/\]?, continuing.*/, '') %>
       would be deleted for good. Its pods keep running while <%= kube_distribution %> is upgraded. With cluster_drain: { force: true }, nodes are drained anyway
-  when: "!ansible_check_mode && /declare no controller/.test(kube_node_drained.stderr ?? '')"
+  when: "!ansible_check_mode && !toBool(vars.cluster_force_drain ?? false) && /declare no controller/.test(kube_node_drained.stderr ?? '')"

@@ -88,7 +88,7 @@ export function planOf(spec: Spec, state: State, request: Request): Plan {
     ...changes.flatMap(({ warning, advice }) => [warning ?? [], advice ?? []].flat()),
     ...losses,
     ...unlocated,
-    ...drained.flatMap((turn) => drainWarnings(cluster, turn, request.force)),
+    ...drained.flatMap((turn) => drainWarnings(cluster, turn, request.force, request.forceDrain)),
     ...apiWarnings(cluster, request),
     ...reset.map((problem) => `forced: ${asProblem(problem).cause}`),
   ]

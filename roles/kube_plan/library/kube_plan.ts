@@ -26,6 +26,7 @@ export const kubePlan = defineControl({
     pods: typed<State['pods']>('The pods that hold up a drain.').optional(),
     metrics: typed<State['metrics']>('The metrics of the API servers.').optional(),
     discard_volumes: bool.default(false).describe('Accept the loss of volumes.'),
+    force_drain: bool.default(false).describe('Continue after a failed drain.'),
     approved: typed<readonly { data?: Partial<Summary> }[]>(
       'The summaries that `tsplay apply` has shown.',
     ).optional(),
@@ -48,6 +49,7 @@ export const kubePlan = defineControl({
       pods,
       metrics,
       discard_volumes: discardVolumes,
+      force_drain: forceDrain,
       approved,
       stage,
       warnings: given,
@@ -63,6 +65,7 @@ export const kubePlan = defineControl({
     const plan = planOf(spec, known, {
       ...request,
       discardVolumes,
+      forceDrain,
       approved: approved?.flatMap(({ data }) => data?.steps ?? []),
     })
     if (stage === 'check') return { fields: { ...plan, time: 0 } }

@@ -5,5 +5,6 @@ kube_plan_arguments:
   absent: <%= vars.kube_absences?.agents ?? [] %>
   stage: <%= kube_plan_stage %>
   discard_volumes: <%= vars.discard_volumes ?? false %>
+  force_drain: <%= vars.cluster_force_drain ?? false %>
   approved: <%= vars.tsplay_approved ?? omit %>
   warnings: "<%= kube_request.converges ? kubeWebWarnings(ansible_play_hosts, hostvars) : [] %>"

@@ -1,6 +1,7 @@
-import { didYouMean, hostList, type Reason, refusal } from 'tsplay/kit'
+import { type Reason, refusal } from 'tsplay/kit'
 import type { ClusterNode } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
 import { type InventoryHost, joinedAs, sharesAddress } from 'tsplay/roles/kube_cluster/lib/host-match.js'
+import { findNamed } from 'tsplay/roles/kube_select/lib/names.js'
 
 export interface LeavingNode extends ClusterNode {
   /** Whether the node is already deleted. Its host may still need a reset. */
@@ -9,33 +10,15 @@ export interface LeavingNode extends ClusterNode {
 
 type Found = LeavingNode | { readonly problem: Reason }
 
-/** Finds the node that a name means: NAME of a node or of an inventory host, node/NAME, or host/NAME. */
+/** Finds the node to remove, by a name as `findNamed` takes it. */
 export function findLeaving(
   text: string,
   nodes: readonly ClusterNode[],
   hosts: readonly InventoryHost[],
 ): Found {
-  const [, kind, name = ''] = /^(?:(node|host)\/)?(.*)$/s.exec(text)!
-  const node = kind === 'host' ? undefined : nodes.find((each) => each.name === name.toLowerCase())
-  const host = kind === 'node' ? undefined : hosts.find((each) => each.name === name)
-  const nodeOfHost = host && (nodes.find((each) => each.host === host.name)?.name ?? joinedAs(host))
-  if (node && nodeOfHost !== undefined && nodeOfHost !== node.name)
-    return {
-      problem: `${name} is the name of a node, and of the host of the node ${nodeOfHost}: say node/${name} or host/${name}`,
-    }
-  if (node) return checkMachine(node, hosts)
-  const meant =
-    host ?? (kind === 'host' ? undefined : hosts.find((each) => joinedAs(each) === name.toLowerCase()))
-  if (meant) return ofHost(meant, nodes, hosts)
-  const names = nodes.map((each) => each.name)
-  const guess = didYouMean(name, [...names, ...hosts.map((each) => each.name)])
-  const known = hostList(names, { noun: 'node' }) || 'not known, since no API server is reachable'
-  return {
-    problem: refusal(
-      `no node and no host of the inventory is called ${name}; the nodes are ${known}`,
-      ...(guess ? [`Did you mean '${guess}'?`] : []),
-    ),
-  }
+  const found = findNamed(text, nodes, hosts)
+  if ('problem' in found) return found
+  return 'node' in found ? checkMachine(found.node, hosts) : ofHost(found.host, nodes, hosts)
 }
 
 const anotherMachine = (host: string, node: string) => ({

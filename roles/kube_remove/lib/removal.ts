@@ -30,14 +30,15 @@ export function planRemoval(request: RemovalRequest): { plan: RemovalPlan } | { 
   const refused = found.filter((each) => 'problem' in each)
   if (refused.length === 1) return refused[0]!
   if (refused.length > 1) return { problem: refused.map(({ problem }) => problemText(problem)).join('. ') }
-  const leave = found.filter((each): each is LeavingNode => !('problem' in each))
+  const named = found.filter((each): each is LeavingNode => !('problem' in each))
+  const leave = [...new Map(named.map((node) => [node.name, node])).values()]
   const stay = nodes.filter((node) => !leave.some(({ name }) => name === node.name))
   const apiHost = answering.find((host) => !leave.some((node) => node.host === host))
   const servers = leave.filter(({ server }) => server).map(({ name }) => name)
   if (servers.length > 0 && answering.length > 0 && !stay.some(({ server }) => server))
     return {
       problem: refusal(
-        `${servers.join(', ')} is the last server`,
+        `${servers.join(', ')} ${servers.length > 1 ? 'are the last servers' : 'is the last server'}`,
         `${commandText('reset')} removes the whole cluster, with its data`,
       ),
     }

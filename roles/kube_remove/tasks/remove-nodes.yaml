@@ -32,23 +32,7 @@
       run_once: true
       when: kube_removal_drains.length > 1
 
-    - name: Drain the nodes
-      k8s_node: { name: <%= item.name %>, drain: <%= item.drain %>, uncordon_if_killed: <%= kube_removal_cordons.own %>, kubectl: <%= kube_kubectl %>, timeout: <%= 60 * cluster_timeout_factor %> }
-      delegate_to: <%= kube_removal.api_host %>
-      loop: <%= kube_removal_drains %>
-      loop_control: { label: <%= item.name %> }
-      run_once: true
-      ignore_errors: true
-      register: kube_drained
-
-    # A node stays Ready for a while after it has failed, but its evicted pods never end.
-    - name: Check whether the undrained nodes are still Ready
-      k8s_wait: { node: <%= item %>, ready: false, kubectl: <%= kube_kubectl %>, timeout: <%= 5 * cluster_timeout_factor %> }
-      delegate_to: <%= kube_removal.api_host %>
-      loop: <%= kubeFailedDrains(kube_drained, cluster_remove_force).names %>
-      run_once: true
-      failed_when: false
-      register: kube_undrained_readiness
+    - import_tasks: drain.yaml
 
     # Check the successors again, because a drain can take minutes.
     - include_tasks: await-successors.yaml
@@ -64,7 +48,7 @@
 
     # An agent is always stopped. A server that etcd still needs for its quorum gets `hold`, which only prevents a restart.
     - name: Stop the service on the hosts being removed
-      script: "service.sh <%= kube_removal.stop_first ? 'stop' : 'hold' %> <%= kube_units.map(quote).join(' ') %>"
+      script: "service.sh <%= kube_removal.stop_first || !kube_leaving_node.etcd ? 'stop' : 'hold' %> <%= kube_units.map(quote).join(' ') %>"
       when: kube_leaving_host_known && !kube_not_drained.includes(kube_leaving_node.name)
       ignore_unreachable: true
       changed_when: ansible_check_mode || /^changed/m.test(kube_leaving_stopped.stdout ?? '')

@@ -9,7 +9,9 @@ kube_leaving_host_known: <%= kube_leaving_host_reachable && vars.kube_owner?.sta
 kube_removal_drains: >-
   <%= kubeRemovalDrains({ kube_removal, kube_state, hostvars, k3s_drain: kube_drain, k3s_drain_timeout: cluster_drain_timeout }) %>
 kube_removal_cordons: <%= kubeRemovalCordons(kube_removal, kube_removal_drains) %>
-kube_failed_drains: <%= kubeFailedDrains(vars.kube_drained, cluster_remove_force, vars.kube_undrained_readiness) %>
+kube_forces_only_drain: <%= toBool(vars.cluster_force_drain ?? false) %>
+kube_passes_drain: <%= cluster_remove_force || kube_forces_only_drain %>
+kube_failed_drains: <%= kubeFailedDrains(vars.kube_drained, kube_passes_drain, vars.kube_undrained_readiness) %>
 kube_not_drained: <%= kube_failed_drains.names %>
 kube_removal_outcome: <%= kubeRemovalOutcome(kube_removal.leave, kube_removal_cordons.own, vars.kube_removed, ansible_check_mode) %>
 kube_has_left: <%= kube_removal_outcome.names.includes(kube_leaving_node?.name) %>

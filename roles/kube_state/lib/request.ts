@@ -61,6 +61,8 @@ export interface Request {
   /** `-e batch`, which replaces `cluster_agents_at_once`. */
   readonly batch?: string | number | null | undefined
   readonly force?: boolean
+  /** Whether the run continues after a failed drain. */
+  readonly forceDrain?: boolean
   readonly discardVolumes?: boolean
   /** Whether nodes will still join that can attach the zonal disks of those that leave. */
   readonly beforeJoins?: boolean

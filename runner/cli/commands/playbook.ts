@@ -7,11 +7,12 @@ import { parseArguments } from '../arguments.js'
 import { commandForm } from '../command-hints.js'
 import { noInventory, withDefaultInventory } from '../default-inventory.js'
 import { flagHints, withFlags } from '../flags/read.js'
+import { checkDeclared } from '../flags/replaced.js'
 import { resultFormat, resultOutput } from '../flags/result.js'
 import { argumentOf, parserRows, placeholderOf } from '../flags/table.js'
 import { playbookCommandHelp } from '../help.js'
 import type { PlaybookCommand, reviewOptions } from '../playbook-commands.js'
-import { playbookPath, replacementOf, shippedPath } from '../playbook-docs.js'
+import { playbookFlags, playbookPath, replacementOf, shippedPath } from '../playbook-docs.js'
 import type { RunRequest } from '../start-run.js'
 
 /** With these options, the run would not be the one that was shown. */
@@ -32,10 +33,10 @@ function optionHints({ name, flags, header }: PlaybookCommand): Record<string, s
   }
 }
 
-/** Returns the argument of the command. @throws InputError if there are too many */
-function argumentIn(words: readonly string[], { name, flags, header }: PlaybookCommand): string | undefined {
+/** @throws InputError if the command has too many arguments */
+function checkArguments(words: readonly string[], { name, flags, header }: PlaybookCommand): void {
   const argument = argumentOf(flags)
-  if (words.length <= (argument ? 1 : 0)) return words[0]
+  if (argument?.several || words.length <= (argument ? 1 : 0)) return
   const takes = argument ? `takes one ${placeholderOf(argument)}` : 'does not take an argument'
   const example = header.examples?.find((line) => line !== `tsplay ${name}`)
   throw usage(
@@ -50,7 +51,8 @@ function parse(command: PlaybookCommand, argv: readonly string[], cwd: string) {
     typeof reviewOptions
   const { values, positionals } = parseArguments(`tsplay ${name}`, argv, table, optionHints(command))
   const { yes, plan, out, markdown, ...given } = values
-  const argument = argumentIn(positionals, command)
+  checkArguments(positionals, command)
+  const [argument] = positionals
   if (given.version && argument !== undefined)
     throw usage('--version prints the version of tsplay', `did you mean tsplay ${name} ${argument}?`)
   const asks = header.plan === 'ask'
@@ -64,7 +66,7 @@ function parse(command: PlaybookCommand, argv: readonly string[], cwd: string) {
   if (hasResult && given.output !== undefined && !resultOutput.choices!.includes(given.output))
     throw usage(`--output must be one of ${resultOutput.choices!.join(', ')}, not '${given.output}'`)
   if (hasResult && given.output === 'json') given.output = 'auto'
-  const run = withFlags(flags, { argv, values, argument, cwd }, () =>
+  const run = withFlags(flags, { argv, values, operands: positionals, cwd }, () =>
     readOptions({ ...given, ...(name === 'plan' && { check: true }) }, [playbook], ansible),
   )
   const consent = yes || plan !== undefined ? 'yes' : 'ask'
@@ -94,11 +96,21 @@ function missingOption({ name, flags }: PlaybookCommand): Error | undefined {
   )
 }
 
+/** Plans show the names of nodes, which the inventory may not have. */
+function limitHint({ name, flags }: PlaybookCommand): string {
+  const way = argumentOf(flags)?.several
+    ? `To name nodes, write tsplay ${name} NODE`
+    : 'tsplay status shows the host of each node'
+  return `--limit takes hosts and groups of the inventory. ${way}`
+}
+
 /** Converts `tsplay NAME` into a run of its playbook. @throws InputError */
 export function playbookRun(command: PlaybookCommand, argv: readonly string[], cwd: string): RunRequest {
   const { options: parsed, typedInventories } = parse(command, argv, cwd)
   if (parsed.help || parsed.version) return { options: parsed, help: () => playbookCommandHelp(command) }
   const copy = replacementOf(command.playbook, cwd)
+  if (copy)
+    checkDeclared(command.flags, playbookFlags(copy, cwd), parsed.extraVars, `./${relative(cwd, copy)}`)
   const path = copy ?? shippedPath(command.playbook)
   // By its name alone, the run would find a file that is no playbook.
   const playbooks = playbookPath(command.playbook, cwd) === path ? parsed.playbooks : [path]
@@ -106,5 +118,11 @@ export function playbookRun(command: PlaybookCommand, argv: readonly string[], c
   if (copy) notes.push(`Using ./${relative(cwd, copy)} instead of the shipped playbook`)
   else if (options.inventories.length === 0 && !options.syntaxCheck) throw noInventory(command.name)
   const unanswered = copy ? undefined : missingOption(command)
-  return { options, notes, unanswered, commandForm: commandForm(command.name, typedInventories) }
+  return {
+    options,
+    notes,
+    unanswered,
+    limitHint: copy ? undefined : limitHint(command),
+    commandForm: commandForm(command.name, typedInventories),
+  }
 }

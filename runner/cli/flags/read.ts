@@ -9,11 +9,11 @@ interface Given {
   readonly argv: readonly string[]
   /** The parsed options, by their long names. */
   readonly values: Readonly<Record<string, unknown>>
-  readonly argument?: string | undefined
+  readonly operands?: readonly string[]
   readonly cwd: string
 }
 
-function variableOf(option: TypedOption, { values, argument, cwd }: Given, report: Report): unknown {
+function variableOf(option: TypedOption, { values, operands = [], cwd }: Given, report: Report): unknown {
   if (option.type === 'bool') {
     const states = [true, false].filter((state) => values[switchFor(option, state)])
     const typed = states.map((state) => `--${switchFor(option, state)}`)
@@ -22,7 +22,7 @@ function variableOf(option: TypedOption, { values, argument, cwd }: Given, repor
     return states[0]
   }
   const ofFlag = (values[option.flag] ?? []) as string[]
-  const words = option.argument && argument !== undefined ? [argument, ...ofFlag] : ofFlag
+  const words = option.argument ? [...operands, ...ofFlag] : ofFlag
   const label = ofFlag.length > 0 ? `--${option.flag}` : placeholderOf(option)!
   return words.length > 0 ? flagValue(option, label, words, { cwd, report }) : undefined
 }

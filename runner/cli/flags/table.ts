@@ -20,7 +20,8 @@ export const argumentOf = (flags: Flags): TypedOption | undefined =>
 export function argumentSynopsis(flags: Flags): string {
   const argument = argumentOf(flags)
   if (!argument) return ''
-  return argument.prompted ? `${placeholderOf(argument)} ` : `[${placeholderOf(argument)}] `
+  const words = `${placeholderOf(argument)}${argument.several ? '...' : ''}`
+  return argument.prompted ? `${words} ` : `[${words}] `
 }
 
 /** Returns the flag that gives a boolean option this value. */

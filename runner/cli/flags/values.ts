@@ -24,7 +24,8 @@ export function flagValue(
   const { type, choices, build } = option
   const fail = (problem: string, hint?: string): void =>
     report({ code: 'option', message: `${label} ${problem}`, hint })
-  const items = type === 'list' ? commaList(words) : [...new Set(words)]
+  const items =
+    type === 'list' ? commaList(words) : option.several ? [commaList(words).join(',')] : [...new Set(words)]
   const [text = ''] = items
   if (text === '') return fail('needs a value')
   if (type !== 'list' && items.length > 1) return fail(`takes one value, but got ${items.join(' and ')}`)

@@ -14,6 +14,7 @@ import { playbookCommand, playbookCommands } from '../../../runner/cli/playbook-
 import { shippedPath } from '../../../runner/cli/playbook-docs.js'
 import { diskFiles } from '../../../runner/syntax/files.js'
 import { temporaryFolder } from '../../support/playbook.js'
+import { copyFromRelease } from '../../support/releases.js'
 
 const commands = playbookCommands().map(([name]) => playbookCommand(name)!)
 const project = (files = {}) =>
@@ -34,6 +35,20 @@ it.each([
   ['--pool gpu scale -e pool=cpu -e replicas=2', { pool: 'gpu', replicas: '2' }],
   ['--pool gpu scale.yaml', { pool: 'gpu' }],
   ['remove-node 007 --force-removal', { node: '007', force: true }],
+  ['remove-node a b,c --node d', { node: 'a,b,c,d' }],
+  ['patch a --check b', { cluster_named_nodes: 'a,b' }],
+  ...[
+    'plan',
+    'apply',
+    'cluster',
+    'upgrade',
+    'scale',
+    'replace',
+    'remove-node',
+    'reboot',
+    'patch',
+    'docker',
+  ].map((name): [string, object] => [`${name} --force-drain`, { cluster_force_drain: true }]),
   ['upgrade 1.34.2', { k3s_version: 'v1.34.2+k3s1', kubeadm_version: 'v1.34.2' }],
   ['upgrade --k3s-version v1.34.2+k3s2', { k3s_version: 'v1.34.2+k3s2' }],
   ['restore --lost a,b --lost c --from=d', { lost: ['a', 'b', 'c'], from: 'd' }],
@@ -54,8 +69,9 @@ it.each([
   ['scale --pool a --pool b', 'takes one value'],
   ['scale --replica 2', 'did you mean --replicas?'],
   ['scale gpu 2', 'for example: tsplay scale --pool gpu --replicas 2'],
-  ['remove-node a b', 'takes one NODE'],
-  ['remove-node a --node b', 'takes one value'],
+  ['upgrade 1.34.1 1.34.2', 'takes one VERSION'],
+  ['reboot --node=', 'needs a value'],
+  ['reboot ,', 'needs a value'],
   ['remove-node a --discard', 'did you mean --discard-volumes?'],
   ['apply --prune-nodes', 'did you mean --prune?'],
   ['reboot --drain --no-drain', 'cannot be used together'],
@@ -106,12 +122,37 @@ it('each option of a command has a flag, and each example is valid', () => {
 })
 
 it.each([
-  ['remove-node', { node: 'a', force: true }, 'remove-node a --force-removal'],
+  ['remove-node', { node: 'a,b', force: true }, 'remove-node a b --force-removal'],
   ['backup', { with_tls: false, keep: 3, other: 'x' }, 'backup --no-tls --keep-backups 3 -e other=x'],
   ['restore', { lost: ['a', 'b'] }, 'restore --lost a,b'],
 ])('writes the command line of %s', (name, variables, line) => {
   expect([commandWords(name, variables).join(' '), parse(line).variables]).toEqual([line, variables])
 })
+
+it.each([
+  ['no header', ''],
+  ['an option without a type', '- { description: d, options: { keep: dumps to keep } }\n'],
+  [
+    'an option with a type',
+    '- { description: d, options: { keep: { type: int, flag: keep-dumps, description: d } } }\n',
+  ],
+])("--keep sets no variable of a user's backup.yaml with %s", (_title, header) => {
+  const cwd = project({ 'backup.yaml': `${header}- { hosts: all, vars: { keep: 2 } }` })
+  for (const name of ['backup', 'backup.yaml']) expect(parse(`${name} --keep 30`, cwd).variables).toEqual({})
+})
+
+it.each(['d93b57fd', 'acbcdf00'])(
+  'a copy of the playbooks of %s keeps its flags, and refuses names',
+  (commit) => {
+    const cwd = copyFromRelease(commit, project(), ['playbooks'])
+    expect(parse('backup --keep 30', cwd).variables).toEqual({ keep: 0 })
+    for (const name of ['scale', 'replace.yaml'])
+      expect(parse(`${name} --force-drain`, cwd).variables).toEqual({ force: true })
+    expect(parse('remove-node a', cwd).variables).toEqual({ node: 'a' })
+    for (const name of ['reboot', 'patch'])
+      expect(() => parse(`${name} a`, cwd)).toThrow('does not take NODE')
+  },
+)
 
 it("a user's playbook declares flags, but none of a run", () => {
   const playbook = (name: string) =>

@@ -64,6 +64,7 @@ describe('patterns', () => {
     ['wbe', 'did you mean web?'],
     ['web:!d3', 'did you mean db?'],
     ['web:&nowhere', expect.stringContaining('groups: ')],
+    ['cache-1', expect.stringContaining('groups: ')],
     ['nope[0]', expect.any(String)],
     ['10.0.0.2', 'did you mean 10.0.0.1?'],
     ['WEB', 'did you mean web?'],

@@ -6,6 +6,7 @@ export function drainWarnings(
   { state, specOf }: Cluster,
   { host, node, action, stops }: Turn,
   force = false,
+  forceDrain = false,
 ): string[] {
   const { policy, options = {} } = specOf(host)?.drain ?? {}
   // The survey does not know which pods a selector leaves.
@@ -16,11 +17,11 @@ export function drainWarnings(
   const effect = isForced
     ? 'the drain deletes them for good'
     : isRequired
-      ? 'the drain will fail'
+      ? `the drain will fail${forceDrain ? ', and the run continues' : ''}`
       : 'the node is not drained'
   const blocked =
-    force && action === 'leave'
-      ? `force removes ${node} anyway, after the time limit of the drain`
+    forceDrain || (force && action === 'leave')
+      ? `force ${action === 'leave' ? 'removes' : 'restarts'} ${node} anyway, after the time limit of the drain`
       : `it will block the drain of ${node}`
   return [
     ...(bare.length > 0 ? [`${node} has pods without a controller (${bare.join(', ')}): ${effect}`] : []),

@@ -113,7 +113,7 @@ describe('a removal', () => {
   it.each([
     [threeServers, ['s9'], /called s9; the nodes are s1, s2, s3/],
     [threeServers, ['s1', 's8', 's9'], /called s8.*called s9/],
-    [threeServers, ['s1', 's2', 's3'], /s1, s2, s3 is the last server/],
+    [threeServers, ['s1', 's2', 's3'], /s1, s2, s3 are the last servers/],
     [[server('s1'), agent('a1')], ['a1', 's1'], /^s1 is the last server/],
     [[server('s1', { ready: false })], ['s1'], /none of the remaining API servers/],
     [[server('s1'), server('s2', { ready: false }), agent('a1')], ['s1', 'a1'], /is reachable \(s2\)/],

@@ -1,0 +1,44 @@
+import { usage } from '../../errors.js'
+import type { PlaybookHeader } from '../../playbook/header.js'
+import type { TypedOption } from '../../playbook/header-options.js'
+import { type Flags, flagsOf, placeholderOf } from './table.js'
+
+/** A value that is safe in the shipped playbook may delete everything in the user's. */
+function withoutSafeValue(option: TypedOption): TypedOption {
+  const { if_mistaken: reaction, ...rest } = option
+  return reaction === 'refuse' ? option : rest
+}
+
+/** Returns the flags that a playbook declares. Its options without types get those of the shipped playbook of its name. */
+export function declaredFlags(own: PlaybookHeader, shipped: PlaybookHeader | undefined): Flags {
+  const isCopy = [...(own.possibleValues?.keys() ?? [])].some((name) => shipped?.possibleValues?.has(name))
+  const inherited = new Map<string, TypedOption>()
+  for (const [name, option] of flagsOf(shipped)) {
+    const variable = [name, option.formerly].find((each) => each !== undefined && own.options.has(each))
+    if (variable && !inherited.has(variable))
+      inherited.set(variable, isCopy ? option : withoutSafeValue(option))
+  }
+  return new Map([...inherited, ...flagsOf(own)])
+}
+
+/** Returns the flags of a command whose playbook is replaced. The replacement may import the shipped one. */
+export function replacedFlags(shipped: Flags, declared: Flags): Flags {
+  const taken = new Set([...declared.values()].map(({ flag }) => flag))
+  const kept = [...shipped].filter(([name, { flag }]) => declared.has(name) || !taken.has(flag))
+  return new Map([...kept.map(([name, option]) => [name, withoutSafeValue(option)] as const), ...declared])
+}
+
+/** Refuses a flag that the replacement at `path` would ignore. @throws InputError */
+export function checkDeclared(
+  flags: Flags,
+  declared: Flags,
+  given: ReadonlyMap<string, unknown>,
+  path: string,
+): void {
+  for (const [name, option] of flags)
+    if (option.needs_declaration && given.has(name) && !declared.has(name))
+      throw usage(
+        `${path} replaces the shipped playbook, and does not take ${option.argument ? placeholderOf(option) : `--${option.flag}`}`,
+        `copy the shipped playbook again. If yours imports it, add '${name}' to its options`,
+      )
+}
