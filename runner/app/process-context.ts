@@ -23,6 +23,8 @@ export interface ProcessContext {
   /** The command line. If set, a failed run prints the command that continues it. */
   readonly argv?: readonly string[] | undefined
   readonly commandForm?: CommandForm | undefined
+  /** Rewrites the messages of tasks for the reporter. Only callers of the API set it. */
+  readonly rewriteHints?: ((text: string) => string) | undefined
   /** Set in the run of an approved plan. */
   readonly reviewed?: Reviewed | undefined
   /** A reporter that replaces the usual output. */

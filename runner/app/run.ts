@@ -32,6 +32,7 @@ import type { Keyring } from '../secrets/vault/keyring.js'
 import { diskFiles, type Files } from '../syntax/files.js'
 import { createTransport } from '../transport/index.js'
 import { createRun } from './create-run.js'
+import { withHints } from './hints.js'
 import { createLogins, type Logins } from './logins.js'
 import { nextCommand } from './next-command.js'
 import { withExtraVars } from './options/extra-vars.js'
@@ -267,7 +268,10 @@ async function execute(
   const journal = openRunJournal(folder, context)
   const record = openResumeRecord(journal?.run)
   const emitRedacted = createRedactingEmit(redactor, [
-    options.result ? withoutResult(reporter) : reporter,
+    withHints(
+      options.result ? withoutResult(reporter) : reporter,
+      options.output === 'jsonl' ? undefined : context.rewriteHints,
+    ),
     ...reports,
     ...(journal ? [createJournal(journal.write)] : []),
     ...(record ? [record] : []),

@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process'
 import { cpSync, readdirSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { describe, expect, it } from 'vitest'
@@ -117,9 +118,32 @@ describe('compatibility with the first release', () => {
     const stdout = { write: (chunk: string) => (text += chunk) }
     const neverAborted = new AbortController().signal
     const context = { stdout, stderr: stdout, colour: false, cwd: dir, interrupt: () => undefined }
-    const code = await run(firstOptions, { ...context, stop: neverAborted, abort: neverAborted })
-    expect(text).toContain('given 4')
+    const code = await run(firstOptions, {
+      ...context,
+      stop: neverAborted,
+      abort: neverAborted,
+      rewriteHints: (line) => `[${line}]`,
+    })
+    expect(text).toMatch(/\[.*given 4.*\]/)
     expect(code).toBe(exitCodes.ok)
+  })
+
+  it.each([
+    ["Buffer.from('disk full')", 'disk full'],
+    ["new Error('disk full', { cause: 'ENOSPC' })", 'Error: disk full'],
+    ["[Buffer.from('disk'), 28]", 'disk,28'],
+  ])('reports the text of ModuleFailure(%s)', async (reason, text) => {
+    const module = `import { defineControl, ModuleFailure, z } from 'tsplay'
+export default defineControl({ name: 'broken', doc: { summary: 'Fail', examples: [] }, args: z.strictObject({}), run() { throw new ModuleFailure(${reason}) } })`
+    const playbook = `- hosts: h1
+  gather_facts: false
+  tasks:
+    - { broken: {}, ignore_errors: true, register: result }
+    - debug: { msg: <%= result.msg %> }
+`
+    expect((await play(playbook, { files: { 'library/broken.js': module } })).messages).toContain(
+      `h1: ${text}`,
+    )
   })
 
   it('validates a backup and finds its data', async () => {
@@ -137,6 +161,12 @@ describe('compatibility with the first release', () => {
     expect(ran.messages).toEqual(['server-1: snapshot v1.34.2+k3s1'])
   })
 })
+
+it("compiles the consumers of earlier releases' types", () => {
+  const tsc = resolve(import.meta.dirname, '../../node_modules/.bin/tsc')
+  const args = ['--project', resolve(recorded, '../consumers'), '--checkers', '1']
+  expect(spawnSync(tsc, args, { encoding: 'utf8' })).toMatchObject({ stdout: '', status: 0 })
+}, 300_000)
 
 it.each(['68c8ba1', '21e45395'])('loads copies of the playbooks from commit %s', (commit) => {
   const cwd = resolve(recorded, '../playbooks', commit)

@@ -33,27 +33,43 @@ const folderOf = (path: string): string => (path.includes('/') ? path.split('/')
 
 /** The parts of runner/, lowest first. Each imports only earlier ones, so no two folders import each other. */
 const layers = [
-  ...[
-    'source.ts',
-    'diagnostic-codes.ts',
-    'exit-codes.ts',
-    'errors.ts',
-    'advice.ts',
-    'changes.ts',
-    'events.ts',
-    'problems.ts',
-    'disk.ts',
-    'glob.ts',
-    'host-ranges.ts',
-    'json.ts',
-    'version.ts',
-  ],
-  ...['syntax', 'secrets', 'transport', 'report', 'expression', 'vars', 'inventory', 'modules', 'library'],
-  ...['python', 'playbook', 'schema', 'engine', 'app', 'api.ts', 'index.ts', 'cli', 'cli.ts'],
-]
+  'source.ts',
+  'diagnostic-codes.ts',
+  'exit-codes.ts',
+  'errors.ts',
+  'advice.ts',
+  'changes.ts',
+  'events.ts',
+  'problems.ts',
+  'disk.ts',
+  'glob.ts',
+  'host-ranges.ts',
+  'json.ts',
+  'version.ts',
+  'syntax',
+  'secrets',
+  'transport',
+  'report',
+  'expression',
+  'vars',
+  'inventory',
+  'modules',
+  'library',
+  'python',
+  'playbook',
+  'schema',
+  'engine',
+  'app',
+  'api.ts',
+  'index.ts',
+  'cli',
+  'cli.ts',
+] as const
+
+type Layer = (typeof layers)[number]
 
 /** Lower layers that a directory must not import either. */
-const forbidden: Readonly<Record<string, readonly string[]>> = {
+const forbidden: Readonly<Partial<Record<Layer, readonly Layer[]>>> = {
   secrets: ['syntax'],
   transport: ['syntax'],
   report: ['syntax', 'transport'],
@@ -63,7 +79,7 @@ const forbidden: Readonly<Record<string, readonly string[]>> = {
   modules: ['syntax', 'inventory', 'report'],
   library: ['inventory', 'report'],
   python: ['report'],
-  plan: ['transport', 'secrets', 'report'],
+  playbook: ['transport', 'secrets', 'report'],
   schema: ['transport', 'report'],
   engine: ['report', 'library', 'schema'],
 }
@@ -74,7 +90,7 @@ describe('architecture', () => {
   })
 
   it.each(layers)('%s imports only lower layers and no role code', (folder) => {
-    const allowed = layers
+    const allowed: readonly string[] = layers
       .slice(0, layers.indexOf(folder) + 1)
       .filter((part) => !forbidden[folder]?.includes(part))
     const violations = modules

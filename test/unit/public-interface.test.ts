@@ -1,10 +1,8 @@
-/** Checks that each name of the public interface (docs/role-code.md) of 0.5.0 still exists, itself or as an alias. */
+/** Checks that each name of the public interface (docs/role-code.md) of the releases still exists, itself or as an alias. */
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { k3s } from '../../roles/k3s_cluster/facts/k3s.js'
 import { helperNames } from '../../runner/expression/helpers.js'
-import * as packageExports from '../../runner/index.js'
-import * as roleExports from '../../runner/library/api.js'
+import { publicNames } from '../../scripts/release/public-names.js'
 import { declarationsIn } from '../../scripts/roles/declarations.js'
 import { codeFiles, functionFiles } from '../../scripts/roles/globals.js'
 import { namesOf } from '../../scripts/roles/names.js'
@@ -18,6 +16,7 @@ import {
   textOf,
   yamlOf,
 } from '../../scripts/roles/sources.js'
+import { lastRelease } from '../support/releases.js'
 
 const readJson = (path: string) => JSON.parse(readFileSync(`${root}/${path}`, 'utf8'))
 const frozen: Record<string, string[]> = readJson('test/recorded/compatibility/public-interface.json')
@@ -33,7 +32,7 @@ const formerVariables = entriesOf(
 const functions = functionFiles(sources)
 const formerFunctions = fileAt('roles/tsplay_aliases/functions/renamed.ts')!.text.split(/\W+/)
 
-/** An entry with two parts, such as `reboot.yaml drain`, gives two arguments. */
+/** Finds names that are now private or aliases. An entry with two parts, such as `reboot.yaml drain`, gives two arguments. */
 const exists: Record<string, (...parts: string[]) => unknown> = {
   playbooks: (name) => fileAt(`playbooks/${name}`) ?? movedPlaybooks[name],
   options: (playbook, option) =>
@@ -45,11 +44,14 @@ const exists: Record<string, (...parts: string[]) => unknown> = {
   variables: (name) => declared.has(name) || set.has(name) || formerVariables.includes(name),
   modules: (name) => codeFiles(sources, 'library').has(name),
   functions: (name) => helperNames.has(name) || functions.has(name) || formerFunctions.includes(name),
-  k3sFacts: (name) => name in k3s.parse({ all: () => [], first: () => null }),
-  packageExports: (name) => name in packageExports,
-  roleExports: (name) => name in roleExports,
 }
 
-it.each(Object.entries(exists))('keeps the public %s', (kind, has) => {
-  expect(frozen[kind]!.filter((entry) => !has(...entry.split(' ')))).toEqual([])
+it.each(Object.entries(publicNames(sources)))('keeps the public %s', (kind, current) => {
+  expect(
+    frozen[kind]!.filter((entry) => !current.includes(entry) && !exists[kind]?.(...entry.split(' '))),
+  ).toEqual([])
+})
+
+it('has the names of the last release', () => {
+  expect(frozen.releases).toContain(lastRelease)
 })

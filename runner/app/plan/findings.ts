@@ -53,11 +53,11 @@ const unknownInclude: PredictedChange = { isUnknown: true, phrases: [], writes: 
 export function findingsOf({
   task,
   result,
-  predicted,
+  prediction,
 }: Extract<RunEvent, { type: 'host_finished' }>): Finding[] {
   const { host, items } = result
-  const base = { task, topic: predicted?.topic, host, target: host, once: result.once === true }
-  const changes = predicted?.changes ?? (result.status === 'unknown' ? [unknownInclude] : [])
+  const base = { task, topic: prediction?.topic, host, target: host, once: result.once === true }
+  const changes = prediction?.changes ?? (result.status === 'unknown' ? [unknownInclude] : [])
   return [
     ...changes.flatMap((change) =>
       linesOf(task, change).map((line) => ({

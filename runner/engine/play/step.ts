@@ -199,7 +199,7 @@ function concludeTask(
     type: 'host_finished',
     task: info,
     result: failed && step.rescuable ? { ...shown, rescued: true } : shown,
-    ...(outcome.predicted && { predicted: outcome.predicted }),
+    ...(outcome.predicted && { prediction: outcome.predicted }),
   })
   if (run.options.check && outcome.hasRealChange) {
     host.stats.applied = (host.stats.applied ?? 0) + 1

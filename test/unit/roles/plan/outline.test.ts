@@ -16,7 +16,7 @@ const changed = (host: string, module: string, phrase: Phrase, isShipped = true,
     type: 'host_finished',
     task: { id: 1, name: 'Task', module, at: '', handler: false, ...(isShipped && { shipped: true }) },
     result: { host, status: 'changed', ignored: false, items: [], durationMs: 0 },
-    predicted: { topic, changes: [{ isUnknown: false, phrases: [phrase], writes: [] }] },
+    prediction: { topic, changes: [{ isUnknown: false, phrases: [phrase], writes: [] }] },
   })
 
 function linesOf(planned: Plan, findings: ReturnType<typeof findingsOf> = [], vars = {}): string[] {
