@@ -5,13 +5,33 @@ export interface MovedKey {
   readonly since: number
   /** What happens without it, if it restricts access. */
   readonly risk?: string
+  /** What to do before the upgrade, if no values suit both charts. */
+  readonly advice?: string
+  /** Set if the key stays, but takes a mapping in place of text. */
+  readonly wasText?: true
 }
 
 const services = ['service', 'service.additionalServices.*']
 const noRedirect = 'the port no longer redirects'
 
+const accessLogKeys = {
+  'filters.statuscodes': 'filters.statusCodes',
+  'filters.retryattempts': 'filters.retryAttempts',
+  'filters.minduration': 'filters.minDuration',
+  'fields.general.defaultmode': 'fields.defaultMode',
+  'fields.general.names': 'fields.names',
+  'fields.headers.defaultmode': 'fields.headers.defaultMode',
+  'fields.queryParameters.defaultmode': 'fields.queryParameters.defaultMode',
+}
+
 const moves: readonly MovedKey[] = [
-  { from: 'ports.*.redirectTo', to: 'ports.*.redirections', since: 34, risk: noRedirect },
+  {
+    from: 'ports.*.redirectTo',
+    to: 'ports.*.redirections',
+    since: 34,
+    risk: `Helm may fail, or ${noRedirect}`,
+    advice: 'in the run that upgrades k3s, replace it by',
+  },
   { from: 'ports.*.redirections', to: 'ports.*.http.redirections', since: 39, risk: noRedirect },
   {
     from: 'ports.*.middlewares',
@@ -26,6 +46,8 @@ const moves: readonly MovedKey[] = [
       loadBalancerSourceRanges: 'all addresses can connect',
       loadBalancerClass: 'the default load balancer serves Traefik',
       externalIPs: '',
+      ipFamilyPolicy: '',
+      ipFamilies: '',
     }).map(([key, risk]) => ({
       from: `${service}.${key}`,
       to: `${service}.spec.${key}`,
@@ -34,8 +56,30 @@ const moves: readonly MovedKey[] = [
     })),
   ),
   { from: 'providers.kubernetesIngressNginx', to: 'providers.kubernetesIngressNGINX', since: 40 },
+  ...['kubernetesGateway', 'knative'].map((provider) => ({
+    from: `providers.${provider}.labelselector`,
+    to: `providers.${provider}.labelSelector`,
+    since: 38,
+    risk: 'the provider also serves objects without these labels',
+  })),
+  {
+    from: 'providers.file.content',
+    to: 'providers.file.content',
+    since: 41,
+    risk: 'all routes of the file provider are lost',
+    advice: 'in the run that upgrades k3s, and not earlier, write a mapping in',
+    wasText: true,
+  },
   { from: 'logs.general', to: 'log', since: 41 },
   { from: 'logs.access', to: 'accessLog', since: 41 },
+  ...['logs.access', 'accessLog'].flatMap((parent) =>
+    Object.entries(accessLogKeys).map(([from, to]) => ({
+      from: `${parent}.${from}`,
+      to: `accessLog.${to}`,
+      since: 41,
+      ...(from.includes('general') && { risk: 'the access log can have fields that you have dropped' }),
+    })),
+  ),
 ]
 
 const valueAt = (values: unknown, path: string): unknown =>
@@ -47,6 +91,7 @@ const isSet = (value: unknown): boolean =>
 /** The newer charts have these as their defaults. */
 const harmless: Readonly<Record<string, string>> = {
   'service.type': '"LoadBalancer"',
+  'logs.access.fields.general.defaultmode': '"keep"',
   'ports.websecure.tls': '{"enabled":true}',
 }
 
@@ -61,13 +106,15 @@ export function movedKeys(values: unknown): MovedKey[] {
       to: move.to.replace('*', name),
     }))
   })
-  const isReplaced = ({ to }: MovedKey): boolean =>
-    isSet(valueAt(values, to)) || all.some((next) => next.from === to && isReplaced(next))
+  const isOutdated = (key: MovedKey): boolean =>
+    key.wasText
+      ? typeof valueAt(values, key.from) === 'string'
+      : key.advice !== undefined || !isSet(valueAt(values, key.to))
   return all.filter(
     (key) =>
       isSet(valueAt(values, key.from)) &&
       JSON.stringify(valueAt(values, key.from)) !== harmless[key.from] &&
-      !isReplaced(key),
+      isOutdated(key),
   )
 }
 
@@ -80,9 +127,12 @@ export const ignoredKeys = (values: unknown, version: string): MovedKey[] =>
   movedKeys(values).filter(({ since }) => since <= majorOf(version))
 
 /** @param version that of the installed chart, if there is one */
-export function movedKeyText({ from, to, since, risk }: MovedKey, version = ''): string {
-  const effect = `ignores ${from}${risk ? `, so ${risk}` : ''}`
+export function movedKeyText(
+  { from, to, since, risk, advice = 'also set', wasText }: MovedKey,
+  version = '',
+): string {
+  const effect = `ignores ${wasText ? 'text in ' : ''}${from}${risk ? `, so ${risk}` : ''}`
   return since <= majorOf(version)
-    ? `Traefik's chart ${shortVersion(version)} ${effect}: move it to ${to}`
-    : `if k3s brings Traefik's chart ${since} or newer, that ${effect}: also set ${to}`
+    ? `Traefik's chart ${shortVersion(version)} ${effect}: ${wasText ? 'write a mapping in' : 'move it to'} ${to}`
+    : `if k3s brings Traefik's chart ${since} or newer, that ${effect}: ${advice} ${to}`
 }

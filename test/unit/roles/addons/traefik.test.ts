@@ -25,6 +25,27 @@ it.each([
   expect([places(risks), warnings.length]).toEqual([expected, count])
 })
 
+it.each([
+  [
+    { providers: { file: { content: 'http: {}' } } },
+    /routes of the file provider are lost: .*not earlier/,
+    1,
+  ],
+  [{ providers: { file: { content: { http: {} } } } }, /^$/, 0],
+  [{ service: { ipFamilyPolicy: 'a', ipFamilies: ['IPv6'] } }, /spec\.ipFamilyPolicy.*spec\.ipFamilies/, 0],
+  [{ providers: { kubernetesGateway: { labelselector: 'a' } } }, /also set \S+labelSelector/, 1],
+  [{ logs: { access: { filters: { statuscodes: '500' } } } }, /also set accessLog\.filters\.statusCodes/, 0],
+  [{ accessLog: { fields: { general: { names: { ClientAddr: 'drop' } } } } }, /accessLog\.fields\.names/, 1],
+  [
+    { ports: { web: { redirectTo: { port: 'a' }, http: { redirections: { a: 1 } } } } },
+    /Helm may fail.*replace it by/,
+    1,
+  ],
+])('advises on %j before an upgrade', (given, advice, losses) => {
+  const { warnings, risks } = notesBefore({ version: '27.0.2', values: given, hasValues: false }, true)
+  expect([warnings.join(), risks.length]).toEqual([expect.stringMatching(advice), losses])
+})
+
 it('says nothing before the upgrade of a Traefik without values', () => {
   expect(notesBefore({ version: '37.1.1', values: {}, hasValues: false }, true).warnings).toEqual([])
 })
