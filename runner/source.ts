@@ -138,3 +138,11 @@ function carets(text: string, column: number, span: Span): string {
   const length = Math.max(1, Math.min(span.end - span.start, text.length - column + 1))
   return `${text.slice(0, column - 1).replace(/[^\t]/g, ' ')}${'^'.repeat(length)}`
 }
+
+/** The decryption of a run, for a module that knows which parts of a text are secret. */
+export interface Decryption {
+  /** Decrypts a text of ansible-vault or sops, and masks nothing. @throws Error with the name and a remedy */
+  open(name: string, text: string): string
+  /** Masks values in all output. Of a whole file, the names of hosts and some common words stay visible. */
+  mask(revealed: { readonly values: readonly string[]; readonly isFile: boolean }): void
+}

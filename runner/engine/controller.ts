@@ -61,6 +61,7 @@ export function createControllers(files: Files, digests: Digests): ControllerFac
         return content ? Promise.resolve(digestOf(content)) : encrypted.digest(path)
       },
       isSecret: isVaultFile,
+      decryption: files.decryption,
       encrypted,
       outputDirectory: dialectOf(task.span).fetchesBesidePlaybook ? playbookDir : undefined,
       render(path, { syntax = {}, src, dest } = {}) {

@@ -1,8 +1,9 @@
 import { isUtf8 } from 'node:buffer'
 import { InputError } from '../errors.js'
+import { createDecryption } from '../secrets/decryption.js'
 import { decryptSops } from '../secrets/sops.js'
 import { isVaulted } from '../secrets/vault/envelope.js'
-import { Keyring } from '../secrets/vault/keyring.js'
+import { passwordHint as hint, Keyring } from '../secrets/vault/keyring.js'
 import { type SourceFile, withholdValues } from '../source.js'
 import { decodeUtf8, type Files, withoutByteOrderMark } from '../syntax/files.js'
 import type { Node, ScalarNode } from '../syntax/node.js'
@@ -11,7 +12,6 @@ import { type Compiled, EvaluationError } from './compiled.js'
 import { isJinja, markJinja } from './language.js'
 
 const keyrings = new WeakMap<SourceFile, Keyring>()
-const hint = 'give it with --vault-password-file FILE, --vault-id LABEL@FILE or -J'
 
 /** Wraps `files` so that vault files are decrypted when read, and `!vault` values when used. */
 export function vaultedFiles(files: Files, keyring: Keyring): Files {
@@ -44,7 +44,14 @@ export function vaultedFiles(files: Files, keyring: Keyring): Files {
     latest.set(path, file)
     return file
   }
-  return { ...files, read, openVaulted: open, openSops, adopt: (file) => void keyrings.set(file, keyring) }
+  return {
+    ...files,
+    read,
+    openVaulted: open,
+    openSops,
+    decryption: createDecryption(keyring),
+    adopt: (file) => void keyrings.set(file, keyring),
+  }
 }
 
 /** Returns the vault passwords of the run that read this file. */

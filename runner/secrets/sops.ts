@@ -32,12 +32,16 @@ export function sopsFormat({ path, text }: Text): 'yaml' | 'json' | 'ini' | 'dot
 export const needsSops = (file: Text): boolean =>
   sopsFormat(file) !== undefined && !/^kind: SopsSecret$/m.test(file.text)
 
-/** Decrypts a file with the user's `sops`, which finds the keys itself. @throws InputError with the cause */
-export function decryptSops(file: Text, outputType?: string): Buffer {
+/**
+ * Decrypts a file with the user's `sops`, which finds the keys itself.
+ * @param storedAt the file that has the text
+ * @throws InputError with the cause
+ */
+export function decryptSops(file: Text, outputType?: string, storedAt = file.path): Buffer {
   const type = sopsFormat(file) ?? 'yaml'
   const { error, status, stdout, stderr } = spawnSync(
     'sops',
-    ['--decrypt', '--input-type', type, '--output-type', outputType ?? type, resolve(file.path)],
+    ['--decrypt', '--input-type', type, '--output-type', outputType ?? type, resolve(storedAt)],
     { stdio: ['ignore', 'pipe', 'pipe'], timeout: timeoutSeconds * 1000, maxBuffer: 50 * 1024 * 1024 },
   )
   if (!error && status === 0) return stdout

@@ -10,7 +10,7 @@ import {
   statSync,
 } from '../disk.js'
 import { InputError } from '../errors.js'
-import type { SourceFile } from '../source.js'
+import type { Decryption, SourceFile } from '../source.js'
 
 /** The size limit for text files (50 MB). Handwritten files are far smaller. */
 const maxBytes = 50 * 1024 * 1024
@@ -37,6 +37,7 @@ export interface Files {
   openVaulted?(path: string, text: string): Buffer
   /** Decrypts a sops-encrypted file. @throws InputError */
   openSops?(file: SourceFile): SourceFile
+  readonly decryption?: Decryption
   /** Makes the run's vault passwords available to a text that was not read through `read`. */
   adopt?(file: SourceFile): void
   /** For `--on kubernetes`: the output of dynamic inventories by absolute path. A source listed here is not read again. */

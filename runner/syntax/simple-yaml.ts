@@ -7,8 +7,9 @@ import {
   SCALAR_STYLE,
   type ScalarEvent,
 } from 'js-yaml'
+import { maxDepth } from '../json.js'
 
-/** Returns the value of a scalar that is plain or has a tag, such as `tag:yaml.org,2002:int`. */
+/** Returns the value of a scalar that is plain or has a tag, such as `tag:yaml.org,2002:int`. An error that it throws gets the scalar's place. */
 export type ScalarResolver = (text: string, tag: string | undefined, isKey: boolean) => unknown
 
 const absent = -1
@@ -35,7 +36,7 @@ function refuse(): never {
 export function parseSimpleYaml(text: string, resolve: ScalarResolver): unknown[] | undefined {
   if (disputed.some((part) => part.test(text))) return undefined
   try {
-    return documentsOf(parseEvents(text, {}), text, resolve)
+    return documentsOf(parseEvents(text, { maxDepth }), text, resolve)
   } catch {
     return undefined
   }

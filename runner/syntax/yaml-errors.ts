@@ -20,7 +20,8 @@ export function explainYamlError(error: YAMLParseError, file: SourceFile): Diagn
     const message = 'YAML does not read a no-break space (U+00A0) as a space'
     return { code: 'yaml', message, span: { file, start: at, end: at + 1 }, hint: 'write a normal space' }
   }
-  const message = error.code === 'RESOURCE_EXHAUSTION' ? 'nested too deeply to be read' : error.message
+  const message =
+    error.code === 'RESOURCE_EXHAUSTION' ? 'nested too deeply to be read' : withoutQuote(error.message)
   return {
     code: 'yaml',
     message,
@@ -28,6 +29,12 @@ export function explainYamlError(error: YAMLParseError, file: SourceFile): Diagn
     hint: quotingHint(line, message),
   }
 }
+
+/** These messages of the parser end with the text, which may be a password. */
+const withoutQuote = (message: string): string =>
+  /^(Block scalar header includes extra characters|Invalid escape sequence|Could not resolve tag|Not a YAML token|Unexpected \S+ token in YAML \w+)/.exec(
+    message,
+  )?.[0] ?? message
 
 function quotingHint(line: string, message: string): string | undefined {
   if (line.includes('<%'))

@@ -1,7 +1,9 @@
-import { visit } from 'yaml'
+import type { ErrorCode, YAMLError } from 'yaml'
 import { maxLength } from '../json.js'
-import { parseDocuments } from './documents.js'
+import { exceedsTokenLimit, maxTokens, parseDocuments } from './documents.js'
+import { lineEndProblem } from './line-ends.js'
 import { parseSimpleYaml, type ScalarResolver } from './simple-yaml.js'
+import { dataOf, type Restrictions } from './yaml-data.js'
 
 interface ParsedDocument {
   readonly value: unknown
@@ -14,35 +16,73 @@ const largeLength = 32_000
 
 /**
  * Parses the YAML documents of another program, which has its own rules for scalars. The last of two equal keys wins.
- * @throws Error that begins with `NAME:LINE:COLUMN`
+ * @throws Error that begins with `NAME:LINE:COLUMN`. It does not quote the text, which may have secrets
  */
-export function parseYamlStream(name: string, text: string, resolve: ScalarResolver): ParsedDocument[] {
-  const parse = () => parseWithPlaces(name, text, resolve)
-  const values =
-    text.length >= largeLength && text.length <= maxLength ? parseSimpleYaml(text, resolve) : undefined
+export function parseYamlStream(
+  name: string,
+  text: string,
+  resolve: ScalarResolver,
+  restrictions: Restrictions = {},
+): ParsedDocument[] {
+  const lineEnds = lineEndProblem({ path: 'this text', text }, 'yaml')
+  if (lineEnds) throw new Error(`${name}:1:1: ${lineEnds.message}; ${lineEnds.hint}`)
+  const isLarge = text.length >= largeLength && text.length <= maxLength
+  if (isLarge && exceedsTokenLimit(text))
+    throw new Error(`${name}:1:1: this is too long: YAML may have ${maxTokens} tokens`)
+  const parse = () => parseWithPlaces(name, text, resolve, restrictions)
+  const values = isLarge && !restrictions.problemOf ? parseSimpleYaml(text, resolve) : undefined
   return values?.map((value, at) => ({ value, place: () => parse()[at]!.place() })) ?? parse()
 }
 
-function parseWithPlaces(name: string, text: string, resolve: ScalarResolver): ParsedDocument[] {
-  const placeOf = (offset: number): string => {
-    const lines = text.slice(0, offset).split('\n')
-    return `${name}:${lines.length}:${lines.at(-1)!.length + 1}`
+/** Returns `NAME:LINE:COLUMN` for an offset in a text. */
+export function placeIn(name: string, text: string, offset: number): string {
+  const lines = text.slice(0, offset).split('\n')
+  return `${name}:${lines.length}:${lines.at(-1)!.length + 1}`
+}
+
+/** These replace the parser's messages that quote the text, or name no remedy. */
+const messages: Partial<Record<ErrorCode, string>> = {
+  BAD_DIRECTIVE: 'this directive is not valid: quote a key that begins with %',
+  BAD_DQ_ESCAPE: 'this is not a valid escape: write a value with a backslash in single quotes',
+  BAD_SCALAR_START: 'a value cannot begin with this character: quote it',
+  BLOCK_IN_FLOW: 'this cannot be inside brackets: quote the value',
+  MULTILINE_IMPLICIT_KEY: 'this is not a valid key: check the colon and the indentation, or quote the value',
+  RESOURCE_EXHAUSTION: 'nested too deeply to be read',
+  TAG_RESOLVE_FAILED: 'this tag is not valid: quote a value that begins with !',
+  UNEXPECTED_TOKEN: 'this text is unexpected: check the indentation and the brackets, or quote the value',
+}
+
+function parseWithPlaces(
+  name: string,
+  text: string,
+  resolve: ScalarResolver,
+  restrictions: Restrictions,
+): ParsedDocument[] {
+  const refuse = (offset: number, message: string): never => {
+    throw new Error(`${placeIn(name, text, offset)}: ${message}`)
   }
-  const options = { schema: 'failsafe', merge: true, uniqueKeys: false, logLevel: 'silent' } as const
-  return parseDocuments(text, options).map((document) => {
-    const [error] = document.errors
-    if (error) throw new Error(`${placeOf(error.pos[0])}: ${error.message}`)
-    visit(document, {
-      Scalar(key, node) {
-        if (typeof node.value === 'string' && (node.type === 'PLAIN' || node.tag))
-          node.value = resolve(node.value, node.tag, key === 'key')
-      },
-    })
-    const place = (): string => placeOf(document.contents?.range[0] ?? 0)
-    try {
-      return { value: document.toJS({ maxAliasCount: 10_000 }) as unknown, place }
-    } catch (cause) {
-      throw new Error(`${place()}: ${(cause as Error).message}`)
+  /** Go needs no space between a quote or a bracket and a comment. */
+  const isTolerated = ({ message, pos }: YAMLError): boolean =>
+    message.startsWith('Comments must be separated') && /["'\]}]/.test(text.charAt(pos[0] - 1))
+  const options = {
+    schema: 'failsafe',
+    resolveKnownTags: false,
+    uniqueKeys: false,
+    logLevel: 'silent',
+  } as const
+  return parseDocuments(text, options).map(({ errors, contents }) => {
+    const error = errors.find((each) => !isTolerated(each))
+    if (error) refuse(error.pos[0], messages[error.code] ?? error.message)
+    return {
+      value: dataOf(contents, { ...restrictions, resolve, refuse }),
+      place: () => placeIn(name, text, contents?.range[0] ?? 0),
     }
   })
 }
+
+/** Returns JSON for a program that reads it as YAML, which refuses or folds some characters unless they are escaped. */
+export const jsonForYaml = (data: unknown): string =>
+  JSON.stringify(data).replace(
+    /[\u007f-\u009f\u2028\u2029\ufeff\ufffe\uffff]/g,
+    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  )

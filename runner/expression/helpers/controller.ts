@@ -29,11 +29,11 @@ export function env(name: unknown, fallback?: unknown): unknown {
 }
 
 /**
- * Reads a text file on the controller. The path must be absolute or start with `~/`, because the base directory of a
+ * Reads a text file on the controller, even an encrypted one. The path must be absolute or start with `~/`, because the base directory of a
  * relative path would be ambiguous.
  * @throws EvaluationError if the file cannot be read or is not UTF-8
  */
-export function readFile(path: unknown): string {
+export function readStoredFile(path: unknown): string {
   markVolatile()
   const givenPath = text('readFile', path)
   const absolute = givenPath.startsWith('~/') ? join(homedir(), givenPath.slice(2)) : givenPath
@@ -47,16 +47,21 @@ export function readFile(path: unknown): string {
     const bytes = readBytes(absolute)
     if (!bytes) throw new EvaluationError(`readFile: ${absolute}: the file does not exist`)
     markInput(absolute)
-    const content = withoutByteOrderMark(decodeUtf8(absolute, bytes))
-    if (!isVaulted(content) && !needsSops({ path: absolute, text: content })) return content
-    throw new EvaluationError(
-      `readFile: ${absolute} is encrypted`,
-      undefined,
-      'put the secret into an encrypted file of variables',
-    )
+    return withoutByteOrderMark(decodeUtf8(absolute, bytes))
   } catch (error) {
     throw error instanceof InputError
       ? new EvaluationError(`readFile: ${error.diagnostics[0]?.message}`)
       : error
   }
+}
+
+/** Reads a file as `readStoredFile` does. @throws EvaluationError also if it is encrypted */
+export function readFile(path: unknown): string {
+  const content = readStoredFile(path)
+  if (!isVaulted(content) && !needsSops({ path: String(path), text: content })) return content
+  throw new EvaluationError(
+    `readFile: ${path} is encrypted`,
+    undefined,
+    'put the secret into an encrypted file of variables',
+  )
 }

@@ -3,6 +3,7 @@ import type { z } from 'zod'
 import type { Phrase } from '../../changes.js'
 import type { Difference } from '../../events.js'
 import { asProblem, type Problem, problemText, type Reason } from '../../problems.js'
+import type { Decryption } from '../../source.js'
 import type { Output, Script } from '../../transport/transport.js'
 import type { Query } from './batched-query.js'
 import type { RunStore } from './run-store.js'
@@ -62,6 +63,8 @@ export interface Controller {
   digest(path: string): Promise<{ size: number; sha256: string }>
   /** Whether reading the file decrypts a vault. Its content must then stay out of all output. */
   isSecret?(path: string): boolean
+  /** Decrypts texts with the run's vault passwords, or with sops. */
+  readonly decryption?: Decryption | undefined
   /** The base directory for relative paths of files written on the controller. Defaults to the current directory. */
   readonly outputDirectory?: string | undefined
   /** Reads files as stored, without decrypting those that ansible-vault encrypted. */

@@ -2,6 +2,8 @@ import type { Secret } from '../secret.js'
 import { decrypt } from './cipher.js'
 import { readEnvelope } from './envelope.js'
 
+export const passwordHint = 'give it with --vault-password-file FILE, --vault-id LABEL@FILE or -J'
+
 /** A vault password with its vault ID label. */
 export interface VaultKey {
   readonly id: string | undefined
