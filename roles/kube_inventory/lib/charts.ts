@@ -1,5 +1,5 @@
 import type { Finding, Setting } from 'tsplay'
-import { didYouMean, parseYamlStream } from 'tsplay/kit'
+import { type ArgumentOption, bool, didYouMean, parseYamlStream } from 'tsplay/kit'
 import { type Cluster, noEffect, refusal, type Variable } from './cluster.js'
 import { isInEffect } from './places.js'
 
@@ -45,14 +45,16 @@ function lineOf(node: Node | undefined, line: number): Finding['span'] {
   return { file, start: at, end: at + 1 }
 }
 
-/** The message of the parser is left out, because it may quote a secret. */
 function valuesMistakes(subject: string, given: unknown, node: Node | undefined): Mistake[] {
   try {
-    const values =
+    const documents =
       typeof given === 'string'
-        ? parseYamlStream('', given, (text) => (/^(|~|null)$/.test(text) ? null : text))[0]?.value
-        : given
-    if (!values || (typeof values === 'object' && !Array.isArray(values))) return []
+        ? parseYamlStream('', given, (text) => (/^(|~|null)$/.test(text) ? null : text)).map(
+            ({ value }) => value,
+          )
+        : [given]
+    if (documents.every((values) => !values || (typeof values === 'object' && !Array.isArray(values))))
+      return []
     return [
       {
         message: `${subject} must be a mapping, or YAML text with one`,
@@ -75,11 +77,31 @@ function valuesMistakes(subject: string, given: unknown, node: Node | undefined)
   }
 }
 
+/** The texts that these keys take. */
+const textForms: Readonly<Record<string, RegExp>> = {
+  repo: /:\/\//,
+  version: /^[\s~^<>=v]*[\d*]/,
+  namespace: /^[a-z\d-]+$/,
+  values: /:\s/,
+  values_files: /[./]/,
+}
+
+/** Whether a value could be meant for a key. If not, its own key is the user's, such as `stage: prod`, and no typo. */
+function fits(value: unknown, key: string, { type, choices }: ArgumentOption): boolean {
+  if (value === undefined) return !choices
+  if (choices) return choices.includes(value as string)
+  if (type === 'bool') return bool.safeParse(value).success
+  if (Array.isArray(value)) return type === 'list'
+  if (typeof value === 'object') return value !== null && (type === 'dict' || type === 'raw')
+  return type !== 'dict' && typeof value !== 'boolean' && (textForms[key]?.test(String(value)) ?? true)
+}
+
 function chartMistakes(
   chart: Readonly<Record<string, unknown>>,
   node: Node | undefined,
-  keys: readonly string[],
+  options: Readonly<Record<string, ArgumentOption>>,
 ): Mistake[] {
+  const keys = Object.keys(options)
   const subject = typeof chart.name === 'string' ? `the chart ${chart.name}` : 'a chart'
   const unknown = Object.keys(chart)
     .filter((key) => !keys.includes(key))
@@ -90,7 +112,7 @@ function chartMistakes(
         message: `${subject} has the unknown key '${key}'`,
         hint: guess ? `did you mean '${guess}'?` : `it has no effect; the keys are ${keys.join(', ')}`,
         span: span && { ...span, isPublic: true },
-        isTolerated: typo === undefined || typo in chart,
+        isTolerated: typo === undefined || typo in chart || !fits(chart[key], typo, options[typo]!),
       }
     })
   const version = entryOf(node, 'version')?.value
@@ -120,11 +142,7 @@ function mistakesOf(setting: Setting, { name, option }: Variable): Mistake[] {
   const [charts, { syntax }] = [knownValue(setting), setting]
   return (Array.isArray(charts) ? charts : []).flatMap((chart, at) =>
     typeof chart === 'object' && chart
-      ? chartMistakes(
-          chart,
-          syntax?.kind === 'sequence' ? syntax.items[at] : undefined,
-          Object.keys(option.options ?? {}),
-        )
+      ? chartMistakes(chart, syntax?.kind === 'sequence' ? syntax.items[at] : undefined, option.options ?? {})
       : [],
   )
 }

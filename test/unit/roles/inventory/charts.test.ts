@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { parseYaml } from '../../../../runner/syntax/yaml.js'
 import { cluster, findings } from './findings.js'
 
 const inventory = cluster(
@@ -38,3 +39,27 @@ it.each(['backup.yaml', 'upgrade.yaml'])('only warns in %s, which applies no cha
     Array(8).fill('warning:'),
   )
 })
+
+it.each([
+  ['stage: prod', 'warning'],
+  ['stage: unmanaged', 'error'],
+  ['value: 3', 'warning'],
+  ['repos: [a, b]', 'warning'],
+  ['rep: ann', 'warning'],
+  ['rep: "https://charts.example"', 'error'],
+  ['specs: small', 'warning'],
+  ['update_crd: true', 'error'],
+])('takes %s for a typo only if the value fits the guessed key', (entry, level) => {
+  expect(findings(cluster(`cluster_charts: [{ name: web, ${entry} }]`), { playbook: 'addons.yaml' })).toEqual(
+    [expect.stringMatching(`${level}: .*unknown key`)],
+  )
+})
+
+it.each(['|PLANT', '"\\UPLANT123"', '!a!PLANT'])(
+  'does not quote the invalid value %s of an inventory',
+  (value) => {
+    const messages: string[] = []
+    parseYaml({ path: 'inventory.yaml', text: `password: ${value}` }, ({ message }) => messages.push(message))
+    expect(messages).toEqual([expect.not.stringContaining('PLANT')])
+  },
+)
