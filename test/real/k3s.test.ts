@@ -5,6 +5,7 @@ import { isolateNetwork } from '../lab/network.js'
 import { createCanaries } from './canaries.js'
 import { buildIn, Cluster } from './cluster.js'
 import { installRustTools } from './defaults/rust-tools.js'
+import { secretsSteps } from './objects/packaged.js'
 import { objectsScenario } from './objects/scenario.js'
 import { traefikSteps } from './objects/traefik.js'
 import { describeScenarios, options, type Scenario } from './scenario.js'
@@ -59,5 +60,6 @@ describeScenarios('real', {
   ...Object.fromEntries(names.map((name) => [name, scenarioOf(name)])),
   tutorial: tutorialScenario(build.program),
   objects: objectsScenario(true),
+  encrypted: { ...objectsScenario(true), steps: secretsSteps, afterStep: async () => undefined },
   traefik: { ...objectsScenario(true), steps: traefikSteps, afterStep: async () => undefined },
 })

@@ -48,6 +48,13 @@ export const kubeAddonProblems = pure(
           'k3s_traefik_values has no effect, because k3s_disable disables Traefik',
           'Remove one of them',
         ),
+      typeof values === 'string' &&
+        /!vault\S*\s+[|>"']|^sops:/m.test(values) &&
+        wrongSetting(
+          'k3s_traefik_values',
+          'the text of k3s_traefik_values has encrypted values',
+          'Write it as a mapping',
+        ),
       lacksController &&
         wrongSetting(
           'k3s_helm_controller',

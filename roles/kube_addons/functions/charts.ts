@@ -1,9 +1,11 @@
-import { isDeepStrictEqual } from 'node:util'
 import { pure } from 'tsplay'
-import { combine, type Problem, toYaml, wrongSetting } from 'tsplay/kit'
+import { combine, type Problem, wrongSetting } from 'tsplay/kit'
 import { kubeInventoryPath } from 'tsplay/roles/kube_cluster/functions/paths.js'
+import { hasChange } from 'tsplay/roles/kube_cluster/lib/releases.js'
 import { type ChartItem as Chart, withChartFiles } from '../lib/input/chart-files.js'
 import { parseValues } from '../lib/input/scalars.js'
+import { valuesText } from '../lib/input/values-file.js'
+import { newerK3sAdvice, valuesSecretsSince } from '../lib/secrets/chart-secrets.js'
 
 /** Returns the items of `cluster_charts` with the content of their files, and the problems of the others. */
 export function kubeChartFiles(
@@ -33,12 +35,18 @@ function refuseSpec({ spec }: Chart): void {
   if (other !== undefined) throw new Error(`spec.${other} is for the Helm controller of k3s: remove it`)
 }
 
-/** Falls back to JSON if Helm would read the YAML differently, as it does the text `0o644`. */
-function valuesText(values: unknown): string {
-  if (typeof values === 'string') return values
-  const [yaml, json] = [toYaml(values), JSON.stringify(values)]
-  return isDeepStrictEqual(parseValues('values', yaml), JSON.parse(json)) ? yaml : json
-}
+/** Refuses encrypted values if this version of k3s could have them only in the HelmChart itself. */
+export const k3sSecretValuesProblems = pure((charts: readonly Chart[], release?: string | null): Problem[] =>
+  charts
+    .filter(({ values_layers }) => values_layers && release && !hasChange(release, valuesSecretsSince))
+    .map(({ name }) =>
+      wrongSetting(
+        { setting: 'cluster_charts', path: ['name', name] },
+        `chart ${name} has encrypted values, but k3s ${release} cannot read values from a Secret`,
+        newerK3sAdvice,
+      ),
+    ),
+)
 
 /** Wraps an object for k3s's Helm controller as a source for kube_objects. */
 const helmObject = (label: string, kind: string, name: string, spec: unknown, state = 'present') => ({
@@ -62,6 +70,7 @@ const specOf = ({ name, chart, namespace, repo, version, values, force_conflicts
 export const k3sCharts = pure(({ cluster_charts: charts }: { cluster_charts: readonly Chart[] | null }) =>
   (charts ?? []).map((chart) => ({
     ...helmObject(`chart ${chart.name}`, 'HelmChart', chart.name, specOf(chart), chart.state),
+    ...(chart.values_layers && { values_layers: chart.values_layers }),
     ...(chart.update_crds && { update_crds: chart.update_crds }),
   })),
 )
@@ -85,6 +94,7 @@ export const kubeHelmArguments = pure(
     state,
     content,
     update_crds,
+    values_layers,
   }: Chart) => ({
     name,
     chart_ref: chart ?? name,
@@ -96,6 +106,7 @@ export const kubeHelmArguments = pure(
     force_conflicts: force_conflicts ?? false,
     state: state ?? 'present',
     ...(content && { content }),
+    ...(values_layers && { values_layers }),
     ...(update_crds && { update_crds }),
   }),
 )

@@ -7,7 +7,7 @@ import {
   markVolatile,
   type Problem,
   readdirSync,
-  readFile,
+  readStoredFile,
   sha256,
   statSync,
   wrongSetting,
@@ -17,7 +17,9 @@ import type { LoopResult } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
 import { objectsIn, parseManifest } from '../lib/input/manifest.js'
 import { inlineOrigin, originOf } from '../lib/input/origin.js'
+import { knownTags } from '../lib/input/scalars.js'
 import { ignoredFields, type Source } from '../lib/input/source.js'
+import { isEncrypted } from '../lib/secrets/ciphertext.js'
 
 /** An item of `cluster_manifests`. */
 export interface ManifestSource {
@@ -106,7 +108,7 @@ export const kubeManifestProblems = (
     // Flux has a kind of this name.
     if (
       !/\/(kustomization\.ya?ml|Kustomization)$/.test(path) ||
-      /^apiVersion:(?!.*kustomize\.config)/m.test(readFile(path))
+      /^apiVersion:(?!.*kustomize\.config)/m.test(readStoredFile(path))
     )
       return []
     const directory = relative('.', dirname(path)) || dirname(path)
@@ -120,11 +122,12 @@ export const kubeManifestProblems = (
 const parsed = new Map<string, { readonly text: string; readonly objects: KubeObject[] }>()
 
 function parseOnce(label: string, text: string): KubeObject[] {
-  if (parsed.get(label)?.text !== text) parsed.set(label, { text, objects: parseManifest(label, text) })
+  if (parsed.get(label)?.text !== text)
+    parsed.set(label, { text, objects: parseManifest(label, text, knownTags) })
   return parsed.get(label)!.objects
 }
 
-/** Parses the manifests into objects. A source that cannot be parsed has an `error`. */
+/** Parses the manifests into objects. A source that cannot be parsed has an `error`, and an encrypted one its `ciphertext`. */
 export const k3sManifests = pure(
   ({
     k3s_addons_sources: sources,
@@ -146,6 +149,7 @@ export const k3sManifests = pure(
         try {
           if (objects)
             return { ...source, objects: objects.flatMap((object) => objectsIn(object, () => label)) }
+          if (isEncrypted(label, text)) return { ...source, objects: [], ciphertext: text }
           return {
             ...source,
             objects: parseOnce(label, text),
@@ -171,7 +175,7 @@ export const k3sManifestTexts = ({
   k3s_addons_fetched?: LoopResult<ManifestSource>
 }) =>
   sources.map(({ file, url }) => {
-    if (file !== undefined) return readFile(kubeInventoryPath(file, dir, inventoryDir))
+    if (file !== undefined) return readStoredFile(kubeInventoryPath(file, dir, inventoryDir))
     return (fetched?.results ?? []).find(({ item }) => item.url === url)?.content ?? ''
   })
 

@@ -6,8 +6,11 @@ import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
 import { isChartConfig, isHelmChart, isRelease, isWorkload, releaseOf } from '../lib/kinds.js'
 import { unfinishedProblem } from '../lib/plan/chart-problems.js'
 import { unfinishedState } from '../lib/plan/charts.js'
+import { hangingServices } from '../lib/plan/leaving-charts.js'
 import { isPolicyOnly } from '../lib/plan/ownership.js'
+import { hasSecretValues } from '../lib/secrets/chart-secrets.js'
 import { Cluster } from '../lib/state/cluster.js'
+import { readHeads } from '../lib/state/heads.js'
 import { jobError, jobOf, readJobs } from '../lib/state/jobs.js'
 import { readRecord, recordObject } from '../lib/state/record.js'
 import { listHelmCharts, readMore } from '../lib/state/survey.js'
@@ -40,7 +43,7 @@ async function missingWorkloads(
 export const kubeFailedCharts = defineModule({
   name: 'kube_failed_charts',
   doc: {
-    summary: 'List the charts that have failed, or that lack a workload',
+    summary: 'List the charts that have failed, or that lack a workload, and Services whose deletion hangs',
     description:
       'Runs on a server. Returns `problems`, and the charts that are `configured` by a HelmChartConfig. Changes nothing.',
     examples: ['- kube_failed_charts: { controller: true }\n  register: found'],
@@ -54,20 +57,29 @@ export const kubeFailedCharts = defineModule({
   async probe(host, { controller, kubectl, timeout }) {
     const client = { host: independentReads(host), kubectl: kubectlLine(kubectl), timeout }
     const cluster = new Cluster()
-    const [found, jobs] = controller
-      ? await Promise.all([listHelmCharts(client), readJobs(client)])
-      : [[], []]
+    const [found, jobs, services] = controller
+      ? await Promise.all([listHelmCharts(client), readJobs(client), readHeads(client, ['services'])])
+      : [[], [], []]
     cluster.add(found)
     cluster.jobs = jobs
     const [stored] = controller ? [] : await getObjects(client, [recordObject({ entries: [], files: [] })])
-    const recorded = readRecord(stored ? JSON.stringify(stored) : '').entries.map(({ object }) => object)
-    const charts = [...cluster.all().filter(isHelmChart), ...recorded.filter(isRelease)]
+    const { entries } = readRecord(stored ? JSON.stringify(stored) : '')
+    const recorded = entries.map(({ object }) => object)
+    const isEncrypted = cluster.indexOf(entries.flatMap((entry) => (entry.isEncrypted ? entry.object : [])))
+    const charts = [...cluster.all().filter(isHelmChart), ...recorded.filter(isRelease)].filter(
+      ({ metadata }) => !metadata.deletionTimestamp,
+    )
     await readMore(client, cluster, charts.map(releaseOf))
-    const reasons: Problem[] = []
+    const reasons = hangingServices(services)
     for (const chart of charts.filter((each) => unfinishedState(each, cluster) === 'failed')) {
       const [release, job] = [cluster.releaseOf(chart), jobOf(cluster.jobs, chart)]
       const error = job && release?.status !== 'failed' ? await jobError(client, job) : undefined
-      reasons.push(unfinishedProblem({ chart, state: 'failed' }, cluster, error))
+      // Helm's error may quote a value. Only a run that decrypts it can mask it.
+      reasons.push(
+        isEncrypted(chart) || hasSecretValues(chart)
+          ? refusal(`${cluster.labelOf(chart)} has failed`, { text: "Show Helm's error", command: 'plan' })
+          : unfinishedProblem({ chart, state: 'failed' }, cluster, error),
+      )
     }
     const installed = charts.filter((chart) => !unfinishedState(chart, cluster))
     reasons.push(...(await missingWorkloads(client, cluster, installed)))

@@ -8,6 +8,7 @@ import { editedObjects, fileObjects } from '../lib/input/manifest.js'
 import { addonLabel, labelsOf, uidOf } from '../lib/kinds.js'
 import { emptiedProblem } from '../lib/plan/inputs.js'
 import { mark } from '../lib/run/objects.js'
+import { isEncrypted } from '../lib/secrets/ciphertext.js'
 import { Cluster } from '../lib/state/cluster.js'
 import { readMore } from '../lib/state/survey.js'
 
@@ -53,6 +54,22 @@ function parse(name: string, content: string, fallback?: KubeObject[]): KubeObje
       wrongSetting('extra_manifests', (error as Error).message, 'Correct the manifest, or delete it'),
     )
   }
+}
+
+/** The copy decrypts only a whole file of ansible-vault. */
+function refuseCiphertext(name: string, content: string): void {
+  try {
+    if (!isEncrypted(name, content)) return
+  } catch (error) {
+    throw new ModuleFailure(wrongSetting('extra_manifests', (error as Error).message))
+  }
+  throw new ModuleFailure(
+    wrongSetting(
+      'extra_manifests',
+      `${name} has encrypted values, which k3s cannot read`,
+      'Move it to cluster_manifests',
+    ),
+  )
 }
 
 async function compare(
@@ -109,6 +126,7 @@ export const kubeManifestFile = defineModule({
       throw new ModuleFailure(refusal(`${file} is too large to read`, 'Split it into files of up to 10 MiB'))
     const stored = String(stdout)
     if (content === undefined) return { former: parse(file, stored) }
+    refuseCiphertext(src, content)
     const objects = parse(src, content)
     if (stored === content) return { former: objects, objects }
     const former = parse(file, stored, [])

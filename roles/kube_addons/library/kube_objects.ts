@@ -2,6 +2,7 @@ import { type Change, defineModule, ModuleFailure, type ProbeHost } from 'tsplay
 import { asProblem, problemText, type Reason } from 'tsplay/kit'
 import { kubectlLine } from 'tsplay/roles/kube_modules/lib/args.js'
 import type { Client } from 'tsplay/roles/kube_modules/lib/client.js'
+import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
 import { changeOf } from 'tsplay/roles/kube_modules/lib/object-plan.js'
 import { objectProblems } from 'tsplay/roles/kube_plan/lib/rules/approval.js'
 import type { Extras, PlannedObject } from 'tsplay/roles/kube_plan/lib/summary.js'
@@ -17,6 +18,8 @@ import { plannedObjects, requestedObjects } from '../lib/plan/text.js'
 import { execute } from '../lib/run/execute.js'
 import { readForecast } from '../lib/run/forecast.js'
 import { readFirstPreviews } from '../lib/run/previews.js'
+import { decryptRequest } from '../lib/secrets/decrypt.js'
+import { hidingOf } from '../lib/secrets/hiding.js'
 import { isEmptyRecord, readRecord, recordObject } from '../lib/state/record.js'
 
 interface Planned {
@@ -39,8 +42,9 @@ const clientOf = (host: ProbeHost, { kubectl, timeout }: RequestArgs): Client =>
 })
 
 const shownObject = (object: PlannedObject): PlannedObject => {
-  const { action, name, note, keys, loses } = object
-  return summary.takesSources ? object : { action, name, note, keys, loses }
+  const { name, note, keys, loses } = object
+  const action = object.action === 'await' && !summary.takesWaits ? 'change' : object.action
+  return summary.takesSources ? { ...object, action } : { action, name, note, keys, loses }
 }
 
 /** Returns each warning once. */
@@ -67,6 +71,29 @@ function approvalProblems(
     : []
 }
 
+/** Returns the differences without archives and decrypted values, and the objects that the writes provide. */
+function shownChanges({ plan, forecast }: Planned): Required<Pick<Change, 'differences' | 'provides'>> {
+  const hideOf = hidingOf(forecast)
+  // The difference of a Secret tells only whether its data changes.
+  const shown = (object: KubeObject): KubeObject => ({
+    ...(hideOf(object)?.(object) ?? withoutArchive(object)),
+    ...(object.kind === 'Secret' && { data: object.data }),
+  })
+  const { differences = [], provides = [] } =
+    changeOf([...forecast.writes, ...plan.crds.flatMap(({ writes }) => writes)], shown) ?? {}
+  const ofCharts = plan.charts.flatMap(({ chart, host }) => {
+    const hide = hideOf(chart)
+    if (!hide || !host) return host?.change?.differences ?? []
+    const textOf = (values: unknown): string => (values ? `${JSON.stringify(hide(values), null, 2)}\n` : '')
+    return {
+      subject: host.args.name,
+      before: textOf(host.values?.before),
+      after: textOf(host.args.release_values),
+    }
+  })
+  return { differences: [...differences, ...ofCharts], provides }
+}
+
 export const kubeObjects = defineModule({
   name: 'kube_objects',
   doc: {
@@ -79,6 +106,7 @@ export const kubeObjects = defineModule({
     ],
   },
   args: requestArgs,
+  prepare: async (args: RequestArgs, { decryption }) => decryptRequest(args, decryption!),
   async probe(host, args: RequestArgs): Promise<State> {
     const request = requestOf(args)
     const inputs = inputDigest(request)
@@ -99,7 +127,7 @@ export const kubeObjects = defineModule({
     const plan = planOf(forecast)
     return {
       inputs,
-      objects: plannedObjects(plan, forecast.cluster),
+      objects: plannedObjects(plan, forecast),
       warnings: [...plan.warnings, ...plan.lasting],
       planned: { forecast, plan },
     }
@@ -113,14 +141,13 @@ export const kubeObjects = defineModule({
       return plan.charts.length > 0
         ? { summary: ['wait for the packaged charts'], waits: 'time', data: planned }
         : undefined
-    const { differences = [], provides = [] } =
-      changeOf([...forecast.writes, ...plan.crds.flatMap(({ writes }) => writes)], withoutArchive) ?? {}
+    const { differences, provides } = shownChanges(planned)
     return {
       summary: objects.length > 0 ? objects.map(objectLine) : ['update the record of applied objects'],
-      differences: [...differences, ...plan.charts.flatMap(({ host }) => host?.change?.differences ?? [])],
+      differences,
       // The keys of the plan leave out the values of Secrets.
       content: [
-        forecast.objects.map(withoutArchive),
+        [...forecast.objects.map(withoutArchive), ...forecast.request.chartSecrets],
         args.charts.map((chart) => ({ ...chart, content: chart.content && archiveDigest(chart.content) })),
         forecast.writes.map(({ live }) => live?.data),
       ],

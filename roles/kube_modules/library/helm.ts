@@ -5,6 +5,7 @@ import {
   deletion,
   joinExpandedWords,
   joinWords,
+  jsonForYaml,
   outputText,
   readJson,
   shellScript,
@@ -152,7 +153,7 @@ export const helm = defineModule({
         conflicts: yesNo(installs && args.force_conflicts),
         words: [joinWords(head), joinExpandedWords(paths), joinWords(options)].join(' '),
       },
-      { stdin: JSON.stringify(args.release_values), timeoutMs: 60 * 60_000 },
+      { stdin: jsonForYaml(args.release_values), timeoutMs: 60 * 60_000 },
     )
     const command = [args.binary_path, ...head, ...paths, ...options]
     const fields = await runHelm(host, script, command, `${head[0]} ${args.name}`)
@@ -182,7 +183,7 @@ async function readChart(host: ProbeHost, args: Args): Promise<Pick<Release, 'ch
  * because an earlier task may still create a values file, and the upgrade reports any real error.
  */
 async function wantedValues(host: ProbeHost, args: Args, release: Release): Promise<unknown> {
-  const stdin = JSON.stringify(args.release_values)
+  const stdin = jsonForYaml(args.release_values)
   const merges = !args.reset_values && (args.reuse_values || args.reset_then_reuse_values)
   if (!merges && args.values_files.length + args.set_values.length === 0)
     return args.reset_values || stdin !== '{}' ? JSON.parse(stdin) : release.values

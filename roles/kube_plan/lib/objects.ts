@@ -2,9 +2,21 @@ import type { OutlineChange } from 'tsplay/kit'
 import type { PlannedObject } from './summary.js'
 import { objectLine, settingText } from './text.js'
 
-const actions = { apply: 'create', change: 'change', delete: 'delete', forget: 'change' } as const
+const actions = {
+  apply: 'create',
+  change: 'change',
+  delete: 'delete',
+  forget: 'change',
+  await: 'change',
+} as const
 
-const chartVerbs = { apply: 'install', change: 'upgrade', delete: 'uninstall', forget: 'forget' } as const
+const chartVerbs = {
+  apply: 'install',
+  change: 'upgrade',
+  delete: 'uninstall',
+  forget: 'forget',
+  await: 'await',
+} as const
 
 /** A source with more changes than this gets one line. */
 const maxListed = 3

@@ -10,9 +10,9 @@ export interface Step {
   readonly conditional?: true
 }
 
-/** A step for an object or a chart. `apply` creates it, and `forget` only removes it from the record. */
+/** A step for an object or a chart. `apply` creates it, `forget` only removes it from the record, and `await` repeats a wait. */
 export interface PlannedObject {
-  readonly action: 'apply' | 'change' | 'delete' | 'forget'
+  readonly action: 'apply' | 'change' | 'delete' | 'forget' | 'await'
   readonly name: string
   readonly note?: string | undefined
   /** The keys that change, with secrets masked. */
@@ -30,6 +30,9 @@ export interface PlannedObject {
 
 /** Tells other roles that kube_plan_extras takes sources, charts and problems. A copy of 0.6.0 rejects them. */
 export const takesSources = true
+
+/** Likewise for the action `await`, which a copy of 0.7.0 rejects. */
+export const takesWaits = true
 
 /** The parts of a plan that concern no step of a node. */
 export interface Extras {

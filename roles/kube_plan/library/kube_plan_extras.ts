@@ -16,7 +16,7 @@ export const kubePlanExtras = defineControl({
     objects: z
       .array(
         z.strictObject({
-          action: z.enum(['apply', 'change', 'delete', 'forget']),
+          action: z.enum(['apply', 'change', 'delete', 'forget', 'await']),
           name: text,
           note: text.optional(),
           keys: z.array(setting).optional(),

@@ -8,11 +8,7 @@ import { driver, map } from './samples.js'
 import type { Site } from './site.js'
 
 /** Returns a directory with paths of an earlier version. The default is 0.5.0, which writes format 1 of the record. */
-export function formerProject(
-  site: Site,
-  paths: readonly string[],
-  commit: '2eb7145b' | 'd93b57fd' = '2eb7145b',
-): string {
+export function formerProject(site: Site, paths: readonly string[], commit = '2eb7145b'): string {
   const dir = join(site.place.dir, commit)
   mkdirSync(dir, { recursive: true })
   return copyFromRelease(commit, dir, paths)

@@ -60,7 +60,9 @@ async function operatorInUse(site: Site): Promise<void> {
     'deletion of Disk default/theirs has not finished',
   )
   await site.kubectl('delete pvc/stored pv/stored')
-  await site.apply({})
+  expect(await site.fails({ cluster_addons_wait_timeout: 1 })).toContain(
+    'deletion of Disk default/theirs has not finished',
+  )
   expect([(await site.uids(operator)).length, (await site.get('disk/theirs')).metadata.finalizers]).toEqual([
     3,
     ['lab.example/cleanup'],

@@ -12,6 +12,7 @@ import { lacksK3s, options, type Scenario } from '../scenario.js'
 import { removeNameServers } from '../services.js'
 import { checkCases } from './chart-checks.js'
 import { chartCases, charts } from './charts.js'
+import { encryptedCases, migrateCiphertext } from './encrypted.js'
 import { interruptedCharts } from './interruptions.js'
 import { k3sCases } from './k3s.js'
 import { manifestCases, patiently } from './manifests.js'
@@ -23,8 +24,9 @@ import { claim, map } from './samples.js'
 import { podLimit, savedPlan } from './saved-plan.js'
 import { migrateJobs, secondPlanCases } from './second-plan.js'
 import { Site } from './site.js'
+import { waitCases } from './waits.js'
 
-function applyFormer(site: Site, vars: object, commit?: 'd93b57fd'): Promise<string> {
+function applyFormer(site: Site, vars: object, commit?: string): Promise<string> {
   site.request(vars)
   return site.run(0, ['playbooks/apply.yaml'], formerProject(site, ['playbooks', 'roles'], commit))
 }
@@ -130,6 +132,9 @@ export function objectsScenario(isK3s: boolean): Scenario<Site> {
       ...checkCases,
       ...operatorCases,
       ...secondPlanCases,
+      ...waitCases,
+      ...encryptedCases,
+      migrateCiphertext: (site) => migrateCiphertext(site, (vars) => applyFormer(site, vars, 'acbcdf00')),
       interruptedCharts,
       ...(isK3s && k3sCases),
       nodesDespiteFailure,

@@ -22,6 +22,8 @@ export const documents = (...objects: object[]): string =>
 /** A project whose manifests and charts a test edits, and its cluster. */
 export class Site {
   readonly inventory: string
+  /** Further environment variables of tsplay. */
+  env: Record<string, string> = {}
 
   constructor(readonly place: Place) {
     this.inventory = join(place.dir, 'inventory.json')
@@ -46,7 +48,8 @@ export class Site {
   /** Runs tsplay, expects the exit code, and returns the output on one line. */
   async run(code: number, words: readonly string[], cwd = this.place.dir): Promise<string> {
     const argv = [this.place.program, ...words, '-i', this.inventory, '--output', 'plain']
-    const ran = await run(process.execPath, argv, { cwd, timeoutMs: 1_500_000 })
+    const variables = Object.entries(this.env).map((entry) => entry.join('='))
+    const ran = await run('env', [...variables, process.execPath, ...argv], { cwd, timeoutMs: 1_500_000 })
     const output = ran.stdout + ran.stderr
     appendFileSync(
       join(this.place.dir, 'playbooks.log'),

@@ -1,4 +1,4 @@
-import { optionText } from 'tsplay/kit'
+import { commandText, optionText } from 'tsplay/kit'
 
 /** The effect of disabling a component of k3s. Objects are named as `Kind namespace/name`. */
 export interface Removal {
@@ -49,6 +49,17 @@ function warningOf({ component, found }: Removal): string[] {
   return parts.length > 0 ? [`disabling ${component}: ${parts.join('; ')}`] : []
 }
 
+/** ServiceLB removes the finalizer of its Services, so it must outlive them. */
+function hangingServices(removals: readonly Removal[]): string[] {
+  const served = removals.find(({ component }) => component === 'servicelb')?.found?.users ?? []
+  return served
+    .filter((name) => removals.some(({ found }) => found?.own.includes(name)))
+    .map(
+      (name) =>
+        `without servicelb, the deletion of ${name} hangs: disable servicelb in a later run, or follow ${commandText('status')} afterwards`,
+    )
+}
+
 function problemOf({ component, found }: Removal): string[] {
   if (found === null && !effects.has(component))
     return [
@@ -70,7 +81,7 @@ export function componentPlan(
   const problems = discardData ? [] : each(problemOf)
   return {
     delete: each(({ found }) => found?.lost ?? []),
-    warnings: each(warningOf),
+    warnings: [...each(warningOf), ...hangingServices(removals)],
     refusal:
       problems.length > 0
         ? `${problems.join('; ')}. Nothing was changed. To accept the loss, add ${optionText('discard_data')}`

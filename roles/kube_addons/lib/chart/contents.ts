@@ -1,9 +1,10 @@
 import { parseYamlStream } from 'tsplay/kit'
 import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
 import { parseManifest } from '../input/manifest.js'
+import { valuesOf } from '../input/scalars.js'
 import { isCrd } from '../kinds.js'
 import { type ChartFiles, unpackChart } from './archive.js'
-import { mergeValues, type Values, valueAt, valuesOf } from './values.js'
+import { mergeValues, type Values, valueAt } from './values.js'
 
 interface Dependency {
   readonly name: string

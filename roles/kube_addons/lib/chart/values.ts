@@ -1,5 +1,3 @@
-import { parseValues } from '../input/scalars.js'
-
 export type Values = Readonly<Record<string, unknown>>
 
 export const isValues = (value: unknown): value is Values =>
@@ -14,12 +12,20 @@ export const mergeValues = (base: Values, over: Values): Values =>
     }),
   )
 
-/** @param given a mapping, or YAML text. @throws Error with the name and the line */
-export function valuesOf(name: string, given: unknown): Values {
-  const values = (typeof given === 'string' ? parseValues(name, given) : given) ?? {}
-  if (!isValues(values)) throw new Error(`${name}: values must be a mapping`)
-  return values
-}
-
 export const valueAt = (data: unknown, path: readonly string[]): unknown =>
   path.reduce((inner, key) => Object(inner)[key], data)
+
+/** Returns a copy of data in which `replace` has replaced each scalar. */
+export function mapScalars<T>(data: T, replace: (scalar: unknown) => unknown): T {
+  if (Array.isArray(data)) return data.map((item) => mapScalars(item, replace)) as T
+  if (!isValues(data)) return (data === null || data === undefined ? data : replace(data)) as T
+  return Object.fromEntries(
+    Object.entries(data).map(([key, value]) => [key, mapScalars(value, replace)]),
+  ) as T
+}
+
+/** Returns the scalars in data, as text. */
+export const scalarsOf = (data: unknown): string[] =>
+  typeof data === 'object' || data === undefined
+    ? Object.values(data ?? {}).flatMap(scalarsOf)
+    : [String(data)]

@@ -1,13 +1,27 @@
-import { existsSync, markInput, markVolatile, readFile, readFileSync, sha256, statSync } from 'tsplay/kit'
+import {
+  existsSync,
+  markInput,
+  markVolatile,
+  readFileSync,
+  readStoredFile,
+  sha256,
+  statSync,
+} from 'tsplay/kit'
 import type { Chart } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { packChart, unpackChart } from '../chart/archive.js'
 import { metadataOf, missingDependencies } from '../chart/contents.js'
 import { readChartDirectory } from '../chart/directory.js'
-import { mergeValues, valuesOf } from '../chart/values.js'
+import { mergeValues } from '../chart/values.js'
+import { isEncrypted } from '../secrets/ciphertext.js'
+import { valuesOf } from './scalars.js'
+import type { ValuesLayer } from './source.js'
+import { parseValuesFile } from './values-file.js'
 
 /** An item of `cluster_charts`. */
 export interface ChartItem extends Chart {
   readonly values_files?: readonly string[] | string
+  /** Replaces `values` and `values_files` if one of them is encrypted. */
+  readonly values_layers?: readonly ValuesLayer[]
   readonly update_crds?: boolean
   /** The archive of a chart on the user's machine, in Base64. */
   readonly content?: string
@@ -21,24 +35,47 @@ const kibOf = (characters: number): number => Math.ceil((characters * 0.75) / 10
 
 type Locate = (path: string) => string
 
+function readValuesFile(name: string, locate: Locate): ValuesLayer {
+  if (!existsSync(locate(name))) throw new Error(`its values file ${locate(name)} does not exist`)
+  const text = readStoredFile(locate(name))
+  return isEncrypted(name, text) ? { name, ciphertext: text } : { values: parseValuesFile(name, text) }
+}
+
+const ownValues = ({ values }: ChartItem): ValuesLayer =>
+  typeof values === 'string' && isEncrypted('values', values)
+    ? { name: 'values', ciphertext: values }
+    : { values: valuesOf('values', values) }
+
 function withValuesFiles(chart: ChartItem, locate: Locate): ChartItem {
-  const paths = [chart.values_files ?? []].flat()
-  const own = valuesOf('values', chart.values)
-  if (paths.length === 0) return chart
-  const ofFiles = paths.map((path) => {
-    if (!existsSync(locate(path))) throw new Error(`its values file ${locate(path)} does not exist`)
-    return valuesOf(path, readFile(locate(path)))
-  })
-  return {
-    ...chart,
-    values: [...ofFiles, own].reduce(mergeValues),
-    digests: [sha256(JSON.stringify(ofFiles))],
-  }
+  const ofFiles = [chart.values_files ?? []].flat().map((name) => readValuesFile(name, locate))
+  const layers = [...ofFiles, ownValues(chart)]
+  const digests = [sha256(JSON.stringify(ofFiles))]
+  if (!layers.every((layer) => 'values' in layer))
+    return { ...chart, values: undefined, values_layers: layers, digests }
+  if (ofFiles.length === 0) return chart
+  return { ...chart, values: layers.map(({ values }) => values).reduce(mergeValues), digests }
+}
+
+/** Helm reads the defaults of a chart itself. */
+function packDirectory(path: string): Buffer {
+  const files = readChartDirectory(path)
+  for (const [name, content] of files)
+    if (/^(charts\/[^/]+\/)*values\.yaml$/.test(name) && isEncrypted(name, String(content)))
+      throw new Error(`Helm cannot decrypt its ${name}. Move the encrypted values to a file of values_files`)
+  return packChart(files)
+}
+
+/** Flux writes an OCI chart as a repository and a name. Helm takes it only as one URL. */
+function withOciUrl(item: ChartItem): ChartItem {
+  const { repo, ...rest } = item
+  const { name, chart = name } = item
+  if (!repo?.startsWith('oci://')) return item
+  return { ...rest, chart: chart.includes('://') ? chart : `${repo.replace(/\/+$/, '')}/${chart}` }
 }
 
 function readArchive(path: string): Buffer | undefined {
   markVolatile()
-  if (existsSync(`${path}/Chart.yaml`)) return packChart(readChartDirectory(path))
+  if (existsSync(`${path}/Chart.yaml`)) return packDirectory(path)
   if (!/\.t(ar\.)?gz$/.test(path) || !existsSync(path) || !statSync(path).isFile()) return undefined
   markInput(path)
   return readFileSync(path)
@@ -77,4 +114,4 @@ function withContent(item: ChartItem, locate: Locate, isK3s: boolean): ChartItem
 
 /** Reads the files that an item names. @throws Error */
 export const withChartFiles = (item: ChartItem, locate: Locate, isK3s: boolean): ChartItem =>
-  item.state === 'unmanaged' ? item : withContent(withValuesFiles(item, locate), locate, isK3s)
+  item.state === 'unmanaged' ? item : withContent(withValuesFiles(withOciUrl(item), locate), locate, isK3s)

@@ -16,17 +16,17 @@ export function objectsIn(document: unknown, place: () => string): KubeObject[] 
 }
 
 /** kubectl also reads JSON objects that follow each other without `---`. */
-const withSeparators = (text: string): string =>
+export const withSeparators = (text: string): string =>
   /^\s*\{\s*"/.test(text)
     ? text.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|\}\s*\{/g, (found) => (found[0] === '"' ? found : '}\n--- {'))
     : text
 
-/** Parses a manifest as kubectl does. @throws Error with the name and the line */
-export const parseManifest = (name: string, text: string): KubeObject[] =>
-  manifestDocuments(name, withSeparators(text)).flatMap(({ value, place }) => objectsIn(value, place))
+/** Parses a manifest as kubectl does. With `tags`, it refuses all others. @throws Error with the name and the line */
+export const parseManifest = (name: string, text: string, tags?: readonly string[]): KubeObject[] =>
+  manifestDocuments(name, withSeparators(text), tags).flatMap(({ value, place }) => objectsIn(value, place))
 
 /** k3s replaces placeholders such as `%{CLUSTER_DNS}%`. */
-const withValues = (text: string): string => text.replace(/%\{\w+\}%/g, 'value')
+export const withValues = (text: string): string => text.replace(/%\{\w+\}%/g, 'value')
 
 /** Returns the objects of a file of k3s that its former text lacks, or has with another content. */
 export function editedObjects(name: string, before: string, after: string): KubeObject[] {

@@ -7,7 +7,7 @@ import { type HelmArgs, helmArgs } from 'tsplay/roles/kube_modules/lib/helm-args
 import { inNamespace, type KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
 import { isHelmChart, releaseReference } from '../kinds.js'
 import { namespaceSources, namespaces } from './namespaces.js'
-import { kubeObject, type Source, source } from './source.js'
+import { kubeObject, type Source, secretFields, source } from './source.js'
 
 const manifestFile = z.looseObject({
   name: text,
@@ -28,6 +28,7 @@ export const requestArgs = z.strictObject({
           state: z.enum(['present', 'unmanaged']).default('present'),
           content: text.optional(),
           update_crds: bool.optional(),
+          ...secretFields,
         }),
       ),
     )
@@ -82,6 +83,7 @@ export type RequestArgs = z.output<typeof requestArgs>
 export type ChartArgs = HelmArgs & {
   readonly content?: string | undefined
   readonly update_crds?: boolean | undefined
+  readonly secrets?: readonly string[] | undefined
 }
 
 export interface Request extends Omit<RequestArgs, 'charts' | 'namespaces'> {
@@ -89,6 +91,8 @@ export interface Request extends Omit<RequestArgs, 'charts' | 'namespaces'> {
   readonly absent: readonly KubeObject[]
   readonly unmanaged: readonly KubeObject[]
   readonly charts: readonly ChartArgs[]
+  /** The Secrets that tsplay gives to the requested HelmCharts. */
+  readonly chartSecrets: readonly KubeObject[]
   /** The HelmCharts and releases with `update_crds`. */
   readonly crdCharts: readonly KubeObject[]
 }
@@ -126,8 +130,8 @@ export function requestOf(args: RequestArgs): Request {
   const objectsWith = (wanted: string): KubeObject[] =>
     sources.filter(({ state }) => state === wanted).flatMap(objectsOf)
   const chartsWith = (wanted: string): ChartArgs[] =>
-    args.charts.flatMap(({ state, content, update_crds, ...chart }) =>
-      state === wanted ? { ...parseChart({ ...args.helm, ...chart }), content, update_crds } : [],
+    args.charts.flatMap(({ state, content, update_crds, secrets, ...chart }) =>
+      state === wanted ? { ...parseChart({ ...args.helm, ...chart }), content, update_crds, secrets } : [],
     )
   return {
     ...args,
@@ -136,6 +140,9 @@ export function requestOf(args: RequestArgs): Request {
     absent: objectsWith('absent'),
     unmanaged: [...objectsWith('unmanaged'), ...chartsWith('unmanaged').map(releaseOfArgs)],
     charts: chartsWith('present'),
+    chartSecrets: sources.flatMap(({ state, chart_secrets = [] }) =>
+      state === 'present' ? chart_secrets : [],
+    ),
     crdCharts: [
       ...sources
         .filter(({ update_crds, state }) => update_crds && state === 'present')

@@ -13,6 +13,23 @@ export const ignoredFields = z.array(
   z.union([text.transform((field): IgnoredField => ({ field })), ignoredField]),
 )
 
+const valuesLayer = z.union([
+  z.strictObject({ values: z.record(z.string(), z.unknown()) }),
+  z.strictObject({ name: text, ciphertext: z.string() }),
+])
+
+/** A values file, or the `values` of a chart. */
+export type ValuesLayer = z.output<typeof valuesLayer>
+
+/** The fields of a source or a chart with encrypted files. */
+export const secretFields = {
+  values_layers: z
+    .array(valuesLayer)
+    .optional()
+    .describe('The values of its chart in their order, if some are encrypted.'),
+  secrets: z.array(z.string()).optional().describe('Its values that were encrypted. The module sets them.'),
+}
+
 /** The objects of one manifest, chart or namespace. */
 export const source = z.strictObject({
   label: z.string(),
@@ -23,6 +40,9 @@ export const source = z.strictObject({
   error: z.string().optional().describe('Why it cannot be parsed.'),
   origin: text.optional().describe('The name of its item of `cluster_manifests`.'),
   ignore_fields: ignoredFields.optional().describe('The fields that are set only in a new object.'),
+  ciphertext: z.string().optional().describe('The text of an encrypted manifest, in place of `objects`.'),
+  ...secretFields,
+  chart_secrets: z.array(kubeObject).optional().describe('The Secrets of its HelmChart.'),
   update_crds: bool.optional().describe('Apply the `crds/` of its chart.'),
 })
 

@@ -19,6 +19,7 @@ import type { Write } from '../state/dry-run.js'
 import type { HostChart } from '../state/host-charts.js'
 import { jobOf, toleratedFailures } from '../state/jobs.js'
 import { cascadeOf } from './cascade.js'
+import { isBeingUninstalled } from './leaving-charts.js'
 import type { Entries } from './ownership.js'
 import type { Situation } from './situation.js'
 
@@ -69,10 +70,11 @@ function changesOnlyPolicy(
 }
 
 function controllerSteps(
-  { request, cluster }: Situation,
+  situation: Situation,
   objects: readonly KubeObject[],
   writes: readonly Write[],
 ): ChartStep[] {
+  const { request, cluster } = situation
   const current = cluster.indexOf([...request.packaged.map(packagedChart), ...cluster.all(), ...objects])
   const watched = [
     ...request.packaged.map(packagedChart),
@@ -82,6 +84,7 @@ function controllerSteps(
   const byId = new Map(writes.map((write) => [cluster.idOf(write.object), write]))
   const charts = [...new Set(watched.flatMap((chart) => current(chart) ?? []))]
     .filter(({ metadata }) => metadata.annotations?.['helmcharts.helm.cattle.io/unmanaged'] === undefined)
+    .filter((chart) => !isBeingUninstalled(cluster.get(chart) ?? chart, situation))
     // A bootstrap chart may provide the network that the Jobs of the others need.
     .sort((a, b) => Number(chartSpec(b).bootstrap ?? false) - Number(chartSpec(a).bootstrap ?? false))
   const isPackaged = cluster.indexOf(request.packaged.map(packagedChart))
@@ -106,8 +109,11 @@ function controllerSteps(
       .flatMap(({ name, ignoreUpdates }) =>
         ignoreUpdates ? [] : reference('v1', 'Secret', name, chart.metadata.namespace),
       )
-    // In this order, the policy is in place before new values arrive.
-    const own = [configOf(chart), chart, ...secrets].flatMap((object) => byId.get(cluster.idOf(object)) ?? [])
+    // In this order, a Job finds its Secrets, and the policy is in place before new values arrive.
+    const missing = secrets.filter((secret) => !cluster.get(secret))
+    const own = [...missing, configOf(chart), chart, ...secrets.filter(cluster.get)].flatMap(
+      (object) => byId.get(cluster.idOf(object)) ?? [],
+    )
     const isPolicy = own.every((write) => changesOnlyPolicy(write, cluster.releaseOf(chart)?.chart.version))
     const change = isPolicy ? 'policy' : 'changed'
     const state = own.length > 0 ? change : idleState(chart)

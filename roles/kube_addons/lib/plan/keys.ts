@@ -6,6 +6,7 @@ import type { Setting } from 'tsplay/roles/kube_state/lib/request.js'
 import { archiveDigest } from '../chart/archive.js'
 import { parseValues } from '../input/scalars.js'
 import { chartSpec, isChartConfig, isCrd, isHelmChart } from '../kinds.js'
+import type { Hide } from '../secrets/hiding.js'
 import type { Write } from '../state/dry-run.js'
 
 /** A former value may be a secret that no variable has any more. So only versions, switches and small amounts are shown. */
@@ -14,10 +15,12 @@ const isPublic = ({ name, before, after }: Setting): boolean =>
   [before, after].every((value) => /^(true|false|\d{1,3}|\d{1,4}(m|[KMGT]i?)|)$/.test(value ?? ''))
 
 /** Returns the keys that differ, some with their values. */
-export function changedKeys(before: unknown, after: unknown): Setting[] {
+export function changedKeys(before: unknown, after: unknown, hide: Hide = (data) => data): Setting[] {
   const changes = (view: (data: unknown) => unknown): Setting[] =>
     leafChanges(leavesOf('', view(before)), leavesOf('', view(after)))
-  const visible = new Map(changes((data) => maskSecrets('', data)).map((setting) => [setting.name, setting]))
+  const visible = new Map(
+    changes((data) => maskSecrets('', hide(data))).map((setting) => [setting.name, setting]),
+  )
   return changes((data) => data).map(({ name }) => {
     const setting = visible.get(name)
     return setting && isPublic(setting) ? setting : { name }
@@ -57,7 +60,11 @@ function comparable(object: KubeObject): unknown {
   if (!isHelmChart(object) && !isChartConfig(object)) return contentOf(object)
   const { valuesContent = '', ...spec } = chartSpec(withoutArchive(object))
   try {
-    return { ...contentOf(object), spec, values: parseValues('values', valuesContent) }
+    return {
+      ...contentOf(object),
+      spec,
+      values: valuesContent ? parseValues('values', valuesContent) : undefined,
+    }
   } catch {
     // Helm reports invalid values.
     return contentOf(object)
@@ -65,7 +72,7 @@ function comparable(object: KubeObject): unknown {
 }
 
 /** Returns the keys that a write changes in an existing object. They are unknown if its dry run has failed. */
-export function writtenKeys({ live, predicted }: Write): Setting[] {
-  const keys = live && predicted ? changedKeys(comparable(live), comparable(predicted)) : []
+export function writtenKeys({ live, predicted }: Pick<Write, 'live' | 'predicted'>, hide?: Hide): Setting[] {
+  const keys = live && predicted ? changedKeys(comparable(live), comparable(predicted), hide) : []
   return live?.kind === 'Secret' ? keys.map(({ name }) => ({ name })) : keys
 }

@@ -108,7 +108,7 @@ export interface Entries {
 }
 
 /** An object of the inventory, with the fields of its entry that say where it comes from. */
-type Wanted = Pick<Entry, 'object' | 'file' | 'source' | 'origin' | 'ran'>
+type Wanted = Pick<Entry, 'object' | 'file' | 'source' | 'origin' | 'ran' | 'isEncrypted'>
 
 /** Lists the objects of files, manifests and charts. A file that the run does not read has its recorded objects. */
 function wantedObjects(situation: Situation, known: readonly Entry[]): Wanted[] {
@@ -126,9 +126,13 @@ function wantedObjects(situation: Situation, known: readonly Entry[]): Wanted[] 
           source: source.file && sourceKey(source),
           origin: source.origin,
           ran: lastRun(object, situation),
+          isEncrypted: source.secrets && (true as const),
         })),
       ),
-    ...request.charts.map((chart) => ({ object: releaseOfArgs(chart) })),
+    ...request.charts.map((chart) => ({
+      object: releaseOfArgs(chart),
+      isEncrypted: chart.secrets && (true as const),
+    })),
   ]
 }
 

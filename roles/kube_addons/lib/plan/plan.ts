@@ -8,7 +8,9 @@ import { checkCharts } from './chart-checks.js'
 import { type ChartCrds, planCrds } from './chart-crds.js'
 import { type ChartStep, isSuccessor, protectedObjects, upgrades } from './charts.js'
 import { assumedRuns, rerunProblems } from './expiring-jobs.js'
+import { ciphertextWarnings } from './former-ciphertext.js'
 import { fieldWarnings, inputProblems, inputWarnings } from './inputs.js'
+import { uninstallWarnings } from './leaving-charts.js'
 import { someOf } from './names.js'
 import { type Entries, entriesOf } from './ownership.js'
 import { policyWarnings } from './policy.js'
@@ -17,6 +19,7 @@ import { discardAdvice } from './removal/decide.js'
 import { planRemovals } from './removals.js'
 import { autoscalerWarnings, scalingLosses } from './replicas.js'
 import type { Situation } from './situation.js'
+import { planWaits, type Waits, waitWarnings } from './waits.js'
 import { planWrites } from './writes.js'
 
 /** A situation, with the changes that dry runs have predicted. */
@@ -45,6 +48,7 @@ export interface Plan {
   readonly deleted: readonly Deletion[]
   readonly forgotten: Removals['forgotten']
   readonly files: readonly string[]
+  readonly waits: Waits
   readonly changesRecord: boolean
   /** Warnings about the steps, and those that still hold after them. */
   readonly warnings: readonly Reason[]
@@ -55,8 +59,8 @@ export interface Plan {
 
 /** A new UID alone is no reason to write the record: the object counts as foreign either way. */
 function recordKey({ entries, files }: AddonRecord, { cluster }: Situation): string {
-  const keyOf = ({ object, source, file, origin, ran, hasCrds }: Entry): string =>
-    [cluster.idOf(object), source, file, origin, ran, hasCrds].join(' ')
+  const keyOf = ({ object, source, file, origin, ran, hasCrds, isEncrypted }: Entry): string =>
+    [cluster.idOf(object), source, file, origin, ran, hasCrds, isEncrypted].join(' ')
   return [...new Set([...entries.map(keyOf), ...files])].sort().join('\n')
 }
 
@@ -150,11 +154,15 @@ export function planOf(forecast: Forecast): Plan {
     ...checked.warnings,
     ...postponedWarnings(postponed, blocking, forecast),
   ]
+  const waits = planWaits(forecast, entries)
   const lasting = [
+    ...waitWarnings(forecast, waits),
     ...checked.lasting,
     ...crds.lasting,
     ...assumedRuns(forecast),
     ...fieldWarnings(forecast),
+    ...ciphertextWarnings(forecast, entries),
+    ...uninstallWarnings(forecast),
     ...policyWarnings(
       forecast,
       staying.map(({ object }) => object),
@@ -163,7 +171,7 @@ export function planOf(forecast: Forecast): Plan {
     ...autoscalerWarnings(forecast),
   ]
   return {
-    ...{ entries, replaced, bases, early, charts, awaited, late, deleted },
+    ...{ entries, replaced, bases, early, charts, awaited, late, deleted, waits },
     protects: protectedObjects(
       forecast,
       entries,

@@ -12,6 +12,7 @@ import {
   packagedChart,
 } from '../kinds.js'
 import type { Cluster } from '../state/cluster.js'
+import { configuredChart } from './leaving-charts.js'
 import { type Entries, isPolicyOnly, managerOf } from './ownership.js'
 import type { Situation } from './situation.js'
 
@@ -84,7 +85,7 @@ export function objectsWithPolicy(situation: Situation, { dropped }: Entries): K
     )
     .filter((entry) => !isListed(entry.object) && !managerOf(cluster.get(entry.object)!, entry, situation))
     .flatMap(({ object }) =>
-      cluster.get(chartOfConfig(object)) && !isDropped(chartOfConfig(object)) ? object : [],
+      configuredChart(object, situation) && !isDropped(chartOfConfig(object)) ? object : [],
     )
   return [...request.objects, ...emptied].map((object) => {
     if (!isHelmChart(object) && !isChartConfig(object)) return object

@@ -1,8 +1,11 @@
 import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
 import type { PlannedObject } from 'tsplay/roles/kube_plan/lib/summary.js'
+import type { Setting } from 'tsplay/roles/kube_state/lib/request.js'
 import { inlineOrigin, originOf } from '../input/origin.js'
 import { objectsOf, type Request } from '../input/request.js'
 import { chartSpec, hasFinalizers, isBase, isChart, isData, isHelmChart, releaseOf } from '../kinds.js'
+import { withInlineValues } from '../secrets/chart-secrets.js'
+import { type Hide, hidingOf } from '../secrets/hiding.js'
 import { Cluster } from '../state/cluster.js'
 import type { Write } from '../state/dry-run.js'
 import { type ChartStep, upgrades } from './charts.js'
@@ -11,6 +14,7 @@ import { someOf } from './names.js'
 import type { Plan } from './plan.js'
 import type { Deletion } from './removal/decide.js'
 import { scalingLosses } from './replicas.js'
+import type { Situation } from './situation.js'
 
 const line = (
   action: PlannedObject['action'],
@@ -46,14 +50,25 @@ function chartNote(step: ChartStep, cluster: Cluster): string | undefined {
   return before && after && before !== after ? `${before} → ${after}` : after
 }
 
-function chartLine(step: ChartStep, cluster: Cluster): PlannedObject {
-  const { chart, host, preview, writes } = step
-  const own = writes.find(({ object }) => isHelmChart(object))
-  const keys = host?.values
-    ? changedKeys({ values: host.values.before }, { values: host.values.after })
-    : own
-      ? writtenKeys(own)
-      : []
+function chartKeys({ chart, host, writes }: ChartStep, cluster: Cluster, hide: Hide | undefined): Setting[] {
+  if (host)
+    return host.values ? changedKeys({ values: host.values.before }, { values: host.values.after }, hide) : []
+  const unchanged = { live: cluster.get(chart), predicted: cluster.get(chart) }
+  const { live, predicted } = writes.find(({ object }) => isHelmChart(object)) ?? unchanged
+  const findWritten = cluster.indexOf(writes.map(({ object }) => object))
+  return writtenKeys(
+    {
+      live: live && withInlineValues(live, cluster.get),
+      predicted:
+        predicted && withInlineValues(predicted, (secret) => findWritten(secret) ?? cluster.get(secret)),
+    },
+    hide,
+  )
+}
+
+function chartLine(step: ChartStep, cluster: Cluster, hide?: Hide): PlannedObject {
+  const { chart, preview } = step
+  const keys = chartKeys(step, cluster, hide)
   return {
     ...line(cluster.get(chart) ? 'change' : 'apply', cluster.labelOf(chart), chartNote(step, cluster)),
     ...chartName(chart),
@@ -92,22 +107,28 @@ function deletionLine(deletion: Deletion, plan: Plan, cluster: Cluster): Planned
 }
 
 /** Returns the lines of the plan, in the order of the run. */
-export function plannedObjects(plan: Plan, cluster: Cluster): PlannedObject[] {
+export function plannedObjects(plan: Plan, situation: Situation): PlannedObject[] {
+  const { request, cluster } = situation
+  const hideOf = hidingOf(situation)
+  const isChartSecret = cluster.indexOf(request.chartSecrets)
   const origins = new Map(plan.entries.requested.map(({ object, origin }) => [cluster.idOf(object), origin]))
   const written = (write: Write, note?: string): PlannedObject => {
-    const [loss, keys] = [lossNote(scalingLosses(write, cluster)), writtenKeys(write)]
+    const loss = lossNote(scalingLosses(write, cluster))
+    const keys = writtenKeys(write, hideOf(write.object))
     return {
       ...line(write.live ? 'change' : 'apply', cluster.labelOf(write.object), note ?? loss),
       ...{ keys, images: changedImages(keys), source: sourceOf(origins.get(cluster.idOf(write.object))) },
       loses: loss !== false,
     }
   }
-  const installed = (step: ChartStep): PlannedObject[] =>
-    step.host || step.state === 'failed'
-      ? [chartLine(step, cluster)]
-      : step.writes.map((write) =>
-          isHelmChart(write.object) ? chartLine(step, cluster) : written(write, chartNote(step, cluster)),
-        )
+  const installed = (step: ChartStep): PlannedObject[] => {
+    const others = step.writes.filter(({ object }) => !isHelmChart(object) && !isChartSecret(object))
+    const hasOwnLine = step.host || step.state === 'failed' || others.length < step.writes.length
+    return [
+      ...others.map((write) => written(write, chartNote(step, cluster))),
+      ...(hasOwnLine ? [chartLine(step, cluster, hideOf(step.chart))] : []),
+    ]
+  }
   const removed = (deletion: Deletion): PlannedObject => deletionLine(deletion, plan, cluster)
   return [
     ...plan.replaced.map(removed),
@@ -124,6 +145,14 @@ export function plannedObjects(plan: Plan, cluster: Cluster): PlannedObject[] {
     ...plan.late.map((write) => written(write)),
     ...plan.deleted.map(removed),
     ...plan.files.map((name) => line('delete', `manifest ${name}`)),
+    ...plan.waits.due.map(({ object, deletedUid }) => ({
+      ...line(
+        'await',
+        cluster.labelOf(object),
+        deletedUid ? 'its deletion has not finished' : 'an earlier run has not seen it succeed',
+      ),
+      ...chartName(cluster.get(object)!),
+    })),
     ...plan.forgotten.map(({ object, reason, origin }) => ({
       ...line('forget', cluster.labelOf(object), `it stays: ${reason}`),
       ...chartName(cluster.get(object) ?? object),

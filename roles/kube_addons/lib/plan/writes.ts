@@ -1,4 +1,4 @@
-import { type Problem, wrongSetting } from 'tsplay/kit'
+import { type Problem, refusal, wrongSetting } from 'tsplay/kit'
 import { isInvalid, type KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
 import { objectsOf } from '../input/request.js'
 import {
@@ -11,6 +11,7 @@ import {
   namespaceReference,
   releaseOf,
 } from '../kinds.js'
+import { newerK3sAdvice } from '../secrets/chart-secrets.js'
 import { isUnknownKind, isWebhookDown, type Write, writeOf } from '../state/dry-run.js'
 import type { ChartStep } from './charts.js'
 import type { Situation } from './situation.js'
@@ -41,6 +42,11 @@ function rejectionOf({ object, rejection = '' }: Write, { request, cluster }: Si
   const { origin, label = '' } =
     request.sources.find((source) => cluster.indexOf(objectsOf(source))(object)) ?? {}
   const cause = `the API rejects ${cluster.labelOf(object)}: ${rejection}`
+  if (rejection.includes('unknown field "spec.valuesSecrets"'))
+    return refusal(
+      `this k3s cannot read the values of ${cluster.labelOf(object)} from a Secret`,
+      newerK3sAdvice,
+    )
   const advice = /immutable/.test(rejection)
     ? 'Undo the change, or give the object a new name'
     : `Correct the ${origin ? 'manifest' : label}`

@@ -1,6 +1,6 @@
 import { gunzipSync } from 'node:zlib'
 import type { ProbeHost } from 'tsplay'
-import { joinExpandedWords, joinWords, outputText, shellScript } from 'tsplay/kit'
+import { joinExpandedWords, joinWords, jsonForYaml, outputText, shellScript } from 'tsplay/kit'
 import { chartOptions, valueOptions } from 'tsplay/roles/kube_modules/lib/helm-args.js'
 import { connectHelm, releaseValues, releaseVars } from 'tsplay/roles/kube_modules/lib/helm-client.js'
 import { inNamespace } from 'tsplay/roles/kube_modules/lib/manifest.js'
@@ -67,7 +67,7 @@ export async function previewByHelm(
         words: `${joinExpandedWords(files)} ${joinWords(valueOptions(args))}`,
       },
       {
-        stdin: `${JSON.stringify(args.release_values)}\n${args.content ?? ''}\n`,
+        stdin: `${jsonForYaml(args.release_values)}\n${args.content ?? ''}\n`,
         timeoutMs: (timeout + 600) * 1000,
       },
     ),

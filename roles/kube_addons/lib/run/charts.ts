@@ -10,7 +10,7 @@ import { isWebhookDown } from '../state/dry-run.js'
 import { isPending, readReleases } from '../state/releases.js'
 import { interrupted, type Outcome, runController } from './controller.js'
 import { runHelm } from './host-helm.js'
-import { deleteObjects, type Execution, isInterrupted, mark, until } from './objects.js'
+import { deleteObjects, type Execution, HangingDeletion, isInterrupted, mark, until } from './objects.js'
 
 async function attempt(execution: Execution, step: ChartStep, adopts = false): Promise<Outcome> {
   if (isInterrupted(execution)) return interrupted
@@ -118,7 +118,7 @@ export async function installCharts(
 
 /** Uninstalls HelmCharts and releases. @throws ModuleFailure */
 export async function uninstallCharts(execution: Execution, charts: readonly KubeObject[]): Promise<void> {
-  const { client, cluster, request } = execution
+  const { request } = execution
   for (const chart of charts.filter(isHelmChart)) await deleteObjects(execution, [chart])
   for (const { metadata } of charts.filter((chart) => !isHelmChart(chart)))
     if (!isInterrupted(execution))
@@ -131,13 +131,18 @@ export async function uninstallCharts(execution: Execution, charts: readonly Kub
           release_state: 'absent',
         }),
       )
-  // The Job of k3s also succeeds if the uninstall fails.
-  const [left] = await readReleases(client, charts.filter(isHelmChart).map(releaseOf))
-  if (left && !isInterrupted(execution))
-    throw new ModuleFailure(
-      refusal(`k3s could not uninstall ${cluster.labelOf(left)}`, {
+  await checkUninstalled(execution, charts.filter(isHelmChart).map(releaseOf))
+}
+
+/** The Job of k3s also succeeds if the uninstall fails. @throws HangingDeletion */
+export async function checkUninstalled(execution: Execution, releases: readonly KubeObject[]): Promise<void> {
+  const left = await readReleases(execution.client, releases)
+  if (left.length > 0 && !isInterrupted(execution))
+    throw new HangingDeletion(
+      refusal(`k3s could not uninstall ${left.map(execution.cluster.labelOf).join(', ')}`, {
         text: 'Uninstall it with Helm',
-        lines: [`helm uninstall -n ${left.metadata.namespace} ${left.metadata.name}`],
+        lines: left.map(({ metadata }) => `helm uninstall -n ${metadata.namespace} ${metadata.name}`),
       }),
+      left,
     )
 }

@@ -1,10 +1,19 @@
+import { getKind } from 'tsplay/roles/kube_modules/lib/client.js'
 import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
 import { hasFinalizers, isBase, isChart, isChartConfig, ownersOf, uidOf } from '../kinds.js'
 import { cascadeOf } from '../plan/cascade.js'
+import { chartSecretLabel, secretsOfChart } from '../secrets/chart-secrets.js'
 import { Cluster } from '../state/cluster.js'
-import { readMore } from '../state/survey.js'
+import { listHelmCharts, readMore } from '../state/survey.js'
 import { uninstallCharts } from './charts.js'
-import { awaitDeletion, deleteObjects, type Execution, isInterrupted, stopIfInterrupted } from './objects.js'
+import {
+  awaitDeletion,
+  deleteObjects,
+  type Execution,
+  isInterrupted,
+  startDeletion,
+  stopIfInterrupted,
+} from './objects.js'
 
 /**
  * Custom objects go first, while their operators can still finalize them. Pods go before their PVCs and namespaces.
@@ -40,4 +49,20 @@ export async function deleteInOrder(execution: Execution, objects: readonly Kube
     'deleted',
     objects.filter((live) => uidOf(now.get(live)) === uidOf(live)),
   )
+}
+
+/** Deletes the Secrets that tsplay has given to HelmCharts, and that none names any more. */
+export async function deleteUnusedChartSecrets(execution: Execution): Promise<void> {
+  const { client, cluster, request } = execution
+  const secrets = await getKind(client, [
+    'secrets',
+    '--namespace=kube-system',
+    `--selector=${chartSecretLabel}`,
+  ])
+  if (!secrets?.length) return
+  const isUsed = cluster.indexOf([
+    ...request.chartSecrets,
+    ...(await listHelmCharts(client)).flatMap(secretsOfChart),
+  ])
+  for (const secret of secrets) if (!isUsed(secret)) await startDeletion(execution, secret)
 }

@@ -1,31 +1,33 @@
 import { ModuleFailure } from 'tsplay'
 import { mustKubectl } from 'tsplay/roles/kube_modules/lib/client.js'
 import { referenceTo } from 'tsplay/roles/kube_modules/lib/manifest.js'
-import { isWorkload, releaseOf } from '../kinds.js'
+import { isHelmChart, isJob } from '../kinds.js'
 import { someOf } from '../plan/names.js'
 import { entriesOf } from '../plan/ownership.js'
 import type { Plan } from '../plan/plan.js'
 import { confirmedDeletions, droppedIn, interimEntries } from '../plan/progress.js'
 import { planRemovals } from '../plan/removals.js'
 import { writeOf } from '../state/dry-run.js'
-import { type Entry, isEmptyRecord, recordObject, type StoredRecord } from '../state/record.js'
-import { readMore } from '../state/survey.js'
+import { type Entry, isEmptyRecord, recordObject, type StoredRecord, type Wait } from '../state/record.js'
 import { change, type Progress } from './change.js'
-import { deleteInOrder } from './deletions.js'
+import { deleteInOrder, deleteUnusedChartSecrets } from './deletions.js'
 import { readSituation } from './forecast.js'
 import { JobWatch } from './job-watch.js'
 import { applyWrites, type Execution, isInterrupted } from './objects.js'
-import { canRunPods, checkWorkloads } from './workloads.js'
+import { awaitedAgain, deletionWaits, finishWaits, openWaits } from './waits.js'
+import { canRunPods } from './workloads.js'
 
 /** Writes the record, or deletes an empty one. */
 async function save(
   execution: Execution,
   former: StoredRecord,
   entries: readonly Entry[],
+  waits = former.waits,
 ): Promise<StoredRecord> {
   const { client, request } = execution
   const record = {
     entries,
+    waits,
     files: [...new Set([...request.files, ...former.files])],
     commit: request.checkout[0],
   }
@@ -57,10 +59,16 @@ export async function execute(
   former: StoredRecord,
 ): Promise<{ record: StoredRecord; files: string[] }> {
   const { client, request, warnings } = execution
-  let interim = await save(execution, former, interimEntries(execution.cluster, plan))
+  let interim = await save(
+    execution,
+    former,
+    interimEntries(execution.cluster, plan),
+    openWaits(execution, plan),
+  )
   const progress: Progress = { outcomes: new Map(), jobs: new JobWatch(execution) }
   const { outcomes, jobs } = progress
   const failure = await change(execution, plan, interim, progress).catch(asFailure)
+  jobs.resume(awaitedAgain(execution, plan).filter(isJob))
   if (jobs.isOpen) {
     const withJobs = (): Entry[] =>
       interim.entries.map((entry) => ({ ...entry, ...jobs.ranOf(entry.object) }))
@@ -94,13 +102,16 @@ export async function execute(
         ...(isUnread(entry.object) && { hasCrds: undefined }),
       }),
     )
+  const waitsAfter = (error: unknown): Wait[] => [...openWaits(execution, plan), ...deletionWaits(error)]
   if (failure || isInterrupted(execution) || (request.wait && jobs.hasFailure)) {
     const wasDropped = cluster.indexOf(plan.entries.dropped.map(({ object }) => object))
     const isLeft = cluster.indexOf(droppedIn(situation))
-    await save(execution, interim, [
-      ...requested,
-      ...entries.dropped.filter(({ object }) => wasDropped(object) || isLeft(object)),
-    ])
+    await save(
+      execution,
+      interim,
+      [...requested, ...entries.dropped.filter(({ object }) => wasDropped(object) || isLeft(object))],
+      waitsAfter(failure),
+    )
     const left = someOf(
       plan.deleted.map(({ live }) => cluster.labelOf(live)),
       8,
@@ -124,9 +135,10 @@ export async function execute(
   const postponed = removals.deleted.map(({ live }) => live).filter((live) => !deleted.includes(live))
   const unfinished = await deleteInOrder({ ...execution, cluster }, deleted).catch(asFailure)
   if (unfinished) {
-    await save(execution, interim, [...requested, ...entries.dropped])
+    await save(execution, interim, [...requested, ...entries.dropped], waitsAfter(unfinished))
     throw unfinished
   }
+  if (former.entries.some(({ object }) => isHelmChart(object))) await deleteUnusedChartSecrets(execution)
   const isPostponed = cluster.indexOf(postponed)
   const record = await save(execution, interim, [
     ...requested,
@@ -140,18 +152,10 @@ export async function execute(
       : []),
   )
 
-  const charts = plan.charts
-    .filter((step) => outcomes.get(step)!.state === 'installed')
-    .map(({ chart }) => chart)
-  await readMore(client, cluster, charts.map(releaseOf))
-  const changed = [
-    ...[...plan.early, ...plan.late].map(({ object }) => object),
-    ...plan.awaited.flatMap(({ objects = [] }) => objects),
-    ...charts.flatMap(cluster.renderedBy),
-  ]
-  await checkWorkloads(execution, changed.filter(isWorkload))
+  const installed = plan.charts.filter((step) => outcomes.get(step)!.state === 'installed')
+  const waits = await finishWaits({ ...execution, cluster }, plan, installed)
   return {
-    record,
+    record: isInterrupted(execution) ? record : await save(execution, record, record.entries, waits),
     files: isDone && postponed.length === 0 ? plan.files.filter((name) => removals.files.includes(name)) : [],
   }
 }

@@ -59,7 +59,7 @@ export async function readForecast(
   ]
   const objects = [...configs, ...requested]
   const ignored = ignoredPaths(request, cluster)
-  const pairs = requested
+  const pairs = [...requested, ...request.chartSecrets]
     .filter((object) => !hasExpired(object, situation))
     .map((object) => withLiveFields(object, cluster.get(object), ignored(object)))
   const tried = [

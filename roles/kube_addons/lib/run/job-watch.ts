@@ -39,6 +39,13 @@ export class JobWatch {
     for (const watched of added) watched.isCreated = true
   }
 
+  /** Watches Jobs that an earlier run has created. */
+  resume(jobs: readonly KubeObject[]): void {
+    const isWatched = this.execution.cluster.indexOf(this.#watched.map(({ job }) => job))
+    for (const job of jobs)
+      if (!isWatched(job)) this.#watched.push({ job, since: undefined, isCreated: true })
+  }
+
   async #update(watched: Watched): Promise<void> {
     const { job, since } = watched
     const [live] = await getObjects(this.execution.client, [job])

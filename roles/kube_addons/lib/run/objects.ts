@@ -27,6 +27,16 @@ export interface Execution {
   readonly warnings: Reason[]
 }
 
+/** The failure of a wait for objects or releases that are still there. */
+export class HangingDeletion extends ModuleFailure {
+  constructor(
+    reason: Reason,
+    readonly remaining: readonly KubeObject[],
+  ) {
+    super(reason)
+  }
+}
+
 export const isInterrupted = ({ host }: Execution): boolean => host.isInterrupted?.() ?? false
 
 /** Starts no further step after Ctrl-C. @throws ModuleFailure that names the objects that are left */
@@ -146,10 +156,11 @@ export async function awaitDeletion(execution: Execution, objects: readonly Kube
   const remaining = await until(execution, request.wait_timeout, read, ({ length }) => length === 0)
   if (remaining.length === 0 || isInterrupted(execution)) return
   const finalizers = someOf(remaining.flatMap(({ metadata }) => (metadata.finalizers ?? []) as string[]))
-  throw new ModuleFailure(
+  throw new HangingDeletion(
     refusal(
       `the deletion of ${someOf(remaining.map(cluster.labelOf), 8)} has not finished in ${request.wait_timeout} s, so nothing further is deleted`,
       `Check the finalizers${finalizers && ` (${finalizers})`} and the log of their operator, and apply again`,
     ),
+    remaining,
   )
 }

@@ -10,6 +10,7 @@ import { heldAt } from '../plan/policy.js'
 import type { Situation } from '../plan/situation.js'
 import type { Preview } from '../preview/preview.js'
 import { previewChart, previewHelmChart } from '../preview/read.js'
+import { withInlineValues } from '../secrets/chart-secrets.js'
 import { dryRunOnServer } from '../state/dry-run.js'
 import type { HostChart } from '../state/host-charts.js'
 
@@ -71,7 +72,7 @@ export async function readPreviews(
 ): Promise<{ steps: ChartStep[]; crds: ChartCrds[] }> {
   const { request, record, cluster } = situation
   const [current, isPackaged] = [
-    cluster.indexOf([...cluster.all(), ...objects]),
+    cluster.indexOf([...cluster.all(), ...objects, ...request.chartSecrets]),
     cluster.indexOf(request.packaged.map(packagedChart)),
   ]
   const access = { mayUseHelm: request.has_helm, hasProxy: cluster.jobs.some(({ hasProxy }) => hasProxy) }
@@ -79,7 +80,7 @@ export async function readPreviews(
   const look = async (chart: KubeObject, host: HostChart | undefined): Promise<Preview> => {
     const preview = await (host
       ? previewChart(client, host.args, request.has_helm)
-      : previewHelmChart(client, chart, current(configOf(chart)), access))
+      : previewHelmChart(client, withInlineValues(chart, current), current(configOf(chart)), access))
     crds.push(await compareCrds(client, situation, chart, preview))
     return preview
   }

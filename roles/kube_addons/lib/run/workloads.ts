@@ -39,14 +39,22 @@ async function pulling({ client }: Execution, workloads: readonly KubeObject[]):
   )
 }
 
-/** Names the workloads that are not ready. @throws ModuleFailure for them, with `wait` */
-export async function checkWorkloads(execution: Execution, workloads: readonly KubeObject[]): Promise<void> {
+/**
+ * Names the workloads that are not ready.
+ * @param isRepeated whether an earlier wait has failed. A cluster without a usable node is then no excuse
+ * @throws ModuleFailure for them, with `wait`
+ */
+export async function checkWorkloads(
+  execution: Execution,
+  workloads: readonly KubeObject[],
+  isRepeated: boolean,
+): Promise<void> {
   const { client, cluster, request, warnings } = execution
   if (workloads.length === 0) return
   const read = async (): Promise<KubeObject[]> =>
     (await getObjects(client, workloads)).flatMap((live) => (live && !isReady(live) ? live : []))
   execution.host.waitsFor?.(someOf(workloads.map(cluster.labelOf), 1))
-  const canRun = await canRunPods(execution)
+  const canRun = isRepeated || (await canRunPods(execution))
   const limit = Math.ceil(request.wait_timeout * (request.wait ? 1 : graceShare))
   const unready = await until(execution, canRun ? limit : 0, read, ({ length }) => length === 0)
   if (unready.length === 0 || isInterrupted(execution)) return

@@ -19,6 +19,16 @@ export interface Entry {
   readonly ran?: string | undefined
   /** Set if tsplay has applied the `crds/` of this chart. */
   readonly hasCrds?: true | undefined
+  /** Set if it has values from an encrypted file. */
+  readonly isEncrypted?: true | undefined
+}
+
+/** A wait that a run has not seen succeed. The next run repeats it. */
+export interface Wait {
+  /** A workload, a Job, or a chart with its workloads; or anything that is being deleted. */
+  readonly object: KubeObject
+  /** Set if the wait is for the deletion of this UID. */
+  readonly deletedUid?: string | undefined
 }
 
 /** The content of the ConfigMap kube-system/tsplay-addons. */
@@ -26,6 +36,7 @@ export interface AddonRecord {
   readonly entries: readonly Entry[]
   /** The names of the files of extra_manifests. */
   readonly files: readonly string[]
+  readonly waits?: readonly Wait[] | undefined
   /** The commit of the inventory at the last change. */
   readonly commit?: string | undefined
 }
@@ -69,17 +80,21 @@ export function readRecord(json: string): StoredRecord {
     lacksOrigins: live !== undefined && data.origins === undefined,
     entries: [...former, ...stored].map((entry) => ({ ...entry, object: objectOfLine(entry.object) })),
     files: [...linesOf(data.files), ...lines.flatMap((line) => /^file (.*)/.exec(line)?.[1] ?? [])],
+    waits: linesOf(data.waits)
+      .map((line) => JSON.parse(line) as { object: string })
+      .map((wait) => ({ ...wait, object: objectOfLine(wait.object) })),
     commit: data.commit,
   }
 }
 
-export const isEmptyRecord = ({ entries, files }: AddonRecord): boolean => entries.length + files.length === 0
+export const isEmptyRecord = ({ entries, files, waits = [] }: AddonRecord): boolean =>
+  entries.length + files.length + waits.length === 0
 
 /** Returns the ConfigMap. Versions up to 0.5.0 find none of their keys in it, and so delete nothing. */
-export function recordObject({ entries, files, commit }: AddonRecord): KubeObject {
+export function recordObject({ entries, files, waits = [], commit }: AddonRecord): KubeObject {
   const text = (lines: readonly string[]): string => lines.toSorted().join('\n')
   const origins = [...new Set(entries.flatMap(({ origin }) => origin ?? []))].sort()
-  const lines = entries.map(({ object, uid, ours, source, file, origin, ran, hasCrds }) =>
+  const lines = entries.map(({ object, uid, ours, source, file, origin, ran, hasCrds, isEncrypted }) =>
     JSON.stringify({
       object: lineOf(object),
       uid,
@@ -89,6 +104,7 @@ export function recordObject({ entries, files, commit }: AddonRecord): KubeObjec
       origin: origin && origins.indexOf(origin),
       ran,
       hasCrds,
+      isEncrypted,
     }),
   )
   return {
@@ -98,6 +114,11 @@ export function recordObject({ entries, files, commit }: AddonRecord): KubeObjec
       entries: text(lines),
       files: text(files),
       origins: JSON.stringify(origins),
+      ...(waits.length > 0 && {
+        waits: text([
+          ...new Set(waits.map((wait) => JSON.stringify({ ...wait, object: lineOf(wait.object) }))),
+        ]),
+      }),
       ...(commit && { commit }),
     },
   }

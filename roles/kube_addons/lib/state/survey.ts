@@ -24,6 +24,7 @@ import {
   packagedChart,
   releaseOf,
 } from '../kinds.js'
+import { secretsOfChart } from '../secrets/chart-secrets.js'
 import { Cluster } from './cluster.js'
 import { readHeads } from './heads.js'
 import { jobFrom, jobOf, jobReference, readJobs } from './jobs.js'
@@ -103,7 +104,7 @@ export async function survey(client: Client, request: Request, record: AddonReco
     ...request.absent,
     ...request.unmanaged,
     ...request.charts.map(releaseOfArgs),
-    ...record.entries.map(({ object }) => object),
+    ...[...record.entries, ...(record.waits ?? [])].map(({ object }) => object),
     ...request.contents.flatMap(({ objects = [], former }) => [...objects, ...former]),
     ...[...request.files, ...record.files].map(addonOf),
   ]
@@ -113,7 +114,11 @@ export async function survey(client: Client, request: Request, record: AddonReco
     (named.length > 0 || !(await readSettledCharts(client, cluster, request.packaged)))
   )
     await readHelmCharts(client, cluster)
-  await readMore(client, cluster, named)
+  await readMore(client, cluster, [
+    ...named,
+    ...request.chartSecrets,
+    ...cluster.all().flatMap(secretsOfChart),
+  ])
   // A Job may have finished although its release has not.
   const isDoubtful = await hasUnfinishedRevision(client, 'kube-system', request.packaged)
   const unfinished = request.packaged

@@ -78,7 +78,7 @@ export function plan(...args: Parameters<typeof situationOf>) {
   return {
     ...planned,
     objects,
-    lines: plannedObjects(planned, situation.cluster).map(({ action, name }) => `${action} ${name}`),
+    lines: plannedObjects(planned, situation).map(({ action, name }) => `${action} ${name}`),
   }
 }
 

@@ -1,16 +1,8 @@
 import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
-import {
-  chartOfConfig,
-  isChart,
-  isChartConfig,
-  isCrd,
-  isData,
-  isWorkload,
-  markedRelease,
-  releaseOf,
-} from '../../kinds.js'
+import { isChart, isChartConfig, isCrd, isData, isWorkload, markedRelease, releaseOf } from '../../kinds.js'
 import type { Entry } from '../../state/record.js'
 import { cascadeOf } from '../cascade.js'
+import { configuredChart } from '../leaving-charts.js'
 import { type Entries, managerOf } from '../ownership.js'
 import type { Situation } from '../situation.js'
 import { accessOf } from './access.js'
@@ -117,7 +109,7 @@ export function inquiryOf(
       const manager = managerOf(live, entry, situation)
       if (manager) return `${manager} manages it`
       if (!entry.ours) return 'tsplay did not create it'
-      const chart = isChartConfig(live) && entry.file === undefined && cluster.get(chartOfConfig(live))
+      const chart = isChartConfig(live) && entry.file === undefined && configuredChart(live, situation)
       if (!chart) return undefined
       const isRecorded = cluster.indexOf(situation.record.entries.map(({ object }) => object))
       return !isWanted(chart) && !isRecorded(chart) ? 'only its failure policy remains' : undefined

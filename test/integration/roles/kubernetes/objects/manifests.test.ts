@@ -2,24 +2,20 @@ import { execFileSync } from 'node:child_process'
 import { expect, test } from 'vitest'
 import { runOrThrow } from '../../../../lab/run.js'
 import { manifestCases, manifests } from '../../../../real/objects/manifests.js'
-import { formerProject, migrateObjects } from '../../../../real/objects/migration.js'
+import { migrateObjects } from '../../../../real/objects/migration.js'
 import { operatorCases } from '../../../../real/objects/operators.js'
 import { map } from '../../../../real/objects/samples.js'
 import { migrateJobs, secondPlanCases } from '../../../../real/objects/second-plan.js'
 import { documents } from '../../../../real/objects/site.js'
-import { applyPlaybook, playbook, site, useSite } from './site.js'
+import { waitCases } from '../../../../real/objects/waits.js'
+import { applyFormer, applyPlaybook, playbook, site, useSite } from './site.js'
 
 useSite()
 
-test.each(Object.entries({ ...manifestCases, ...operatorCases, ...secondPlanCases }))('%s', (_name, run) =>
-  run(site),
+test.each(Object.entries({ ...manifestCases, ...operatorCases, ...secondPlanCases, ...waitCases }))(
+  '%s',
+  (_name, run) => run(site),
 )
-
-const applyFormer = (commit: '2eb7145b' | 'd93b57fd') => (vars: object) => {
-  site.request(vars)
-  site.write(`${commit}/apply.yaml`, applyPlaybook('helm4'))
-  return site.run(0, ['apply.yaml'], formerProject(site, ['roles/kube_addons'], commit))
-}
 
 test('a record of format 1 is migrated', () => migrateObjects(site, applyFormer('2eb7145b')))
 

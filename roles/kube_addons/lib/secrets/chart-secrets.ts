@@ -1,0 +1,68 @@
+import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
+import { chartSpec, isHelmChart, reference } from '../kinds.js'
+
+/*
+ * More users may read a HelmChart than a Secret, so its secrets are in Secrets of its own. They are parts of the chart:
+ * the plan and the record do not list them, and they are deleted when no HelmChart names them any more.
+ */
+
+export const chartSecretLabel = 'tsplay.dev/chart'
+
+const valuesKey = 'values.yaml'
+
+const valuesSecretOf = ({ metadata }: KubeObject): KubeObject =>
+  reference('v1', 'Secret', `tsplay-values-${metadata.name}`, metadata.namespace)
+
+/** Whether a HelmChart has its values in a Secret of tsplay. */
+export const hasSecretValues = (chart: KubeObject): boolean =>
+  isHelmChart(chart) && chartSpec(chart).valuesSecrets?.[0]?.name === valuesSecretOf(chart).metadata.name
+
+/** Returns references to the Secrets that tsplay has given to a HelmChart. */
+export const secretsOfChart = (chart: KubeObject): KubeObject[] =>
+  hasSecretValues(chart) ? [valuesSecretOf(chart)] : []
+
+export interface ChartWithSecret {
+  readonly chart: KubeObject
+  readonly secret: KubeObject
+}
+
+function secretFor(
+  chart: KubeObject,
+  secret: KubeObject,
+  texts: Readonly<Record<string, string>>,
+): KubeObject {
+  return {
+    ...secret,
+    metadata: { ...secret.metadata, labels: { [chartSecretLabel]: chart.metadata.name } },
+    data: Object.fromEntries(
+      Object.entries(texts).map(([key, text]) => [key, Buffer.from(text).toString('base64')]),
+    ),
+  }
+}
+
+const textIn = (secret: KubeObject | undefined, key: string): string =>
+  Buffer.from(Object(secret?.data)[key] ?? '', 'base64').toString()
+
+/** Gives a HelmChart its values in a Secret. The user's own `valuesSecrets` override them. */
+export function withValuesSecret(chart: KubeObject, values: string): ChartWithSecret {
+  const spec = chartSpec(chart)
+  const secret = secretFor(chart, valuesSecretOf(chart), { [valuesKey]: values })
+  const valuesSecrets = [{ name: secret.metadata.name, keys: [valuesKey] }, ...(spec.valuesSecrets ?? [])]
+  return { chart: { ...chart, spec: { ...spec, valuesSecrets } }, secret }
+}
+
+/** Reverses `withValuesSecret`, to compare or to render the values. */
+export function withInlineValues(
+  chart: KubeObject,
+  find: (secret: KubeObject) => KubeObject | undefined,
+): KubeObject {
+  if (!hasSecretValues(chart)) return chart
+  const { valuesSecrets: [, ...others] = [], ...spec } = chartSpec(chart)
+  const valuesContent = textIn(find(valuesSecretOf(chart)), valuesKey)
+  return { ...chart, spec: { ...spec, valuesContent, ...(others.length > 0 && { valuesSecrets: others }) } }
+}
+
+/** The first version of each minor of k3s whose HelmCharts have `valuesSecrets`. */
+export const valuesSecretsSince = ['v1.30.12+k3s1', 'v1.31.8+k3s1', 'v1.32.4+k3s1']
+
+export const newerK3sAdvice = `Upgrade k3s first, to at least one of ${valuesSecretsSince.join(', ')}`
