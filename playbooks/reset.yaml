@@ -59,3 +59,12 @@
   gather_facts: false
   tasks:
     - import_role: { name: kube_ownership, tasks_from: remaining-data }
+
+    - name: Say which hosts were reset
+      set_summary:
+        title: Incomplete reset
+        lines:
+          - <%= kube_distribution %> and its data were removed from <%= ansible_play_hosts.join(', ') %>.
+          - "Not reset: <%= kube_not_reset.join(', ') %>."
+      vars: { kube_not_reset: <%= ansible_play_hosts_all.filter(host => !ansible_play_hosts.includes(host)) %> }
+      when: "!ansible_check_mode && kube_not_reset.length > 0"

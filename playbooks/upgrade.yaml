@@ -28,3 +28,11 @@
 - import_playbook: parts/shared/skip.yaml
 
 - import_playbook: parts/<%= kube_distribution %>/upgrade.yaml
+
+- name: Compare the version with the inventory
+  hosts: <%= kube_hosts %>
+  gather_facts: false
+  roles: [kube_distribution]
+  tasks:
+    - name: Say what to set in the inventory
+      kube_version_advice: { setting: <%= kube_distribution %>_version }

@@ -57,6 +57,8 @@ export interface Results {
 }
 
 export interface Variables {
+  /** Whether the request for `k3s_channel` has failed. */
+  k3s_channel_is_down: boolean
   k3s_actual: Installation | null
   k3s_admission_file: string
   k3s_args: string

@@ -43,6 +43,7 @@ function resultText(
 function createOutput(format: AppOptions['result'], { stdout, stderr }: ProcessContext) {
   const held: string[] = []
   let result: string | undefined
+  let target: ProcessContext['stderr'] = stdout
   /** A user's own playbook or role may set no result. Its messages then stay on stdout. */
   let mayBeOwn = false
   const aside = stdout.isTTY ? stdout : stderr
@@ -55,13 +56,14 @@ function createOutput(format: AppOptions['result'], { stdout, stderr }: ProcessC
     observe(event: RunEvent, run: Run): void {
       const summary = run.summaries.get(title)
       if (summary) result ??= resultText(summary, format, run.redactor, stdout.columns || undefined)
+      if (summary?.empty && format === 'text') target = stderr
       mayBeOwn ||= format === 'text' && !stdout.isTTY && isOutput(event)
     },
     /** @returns whether there was a result */
     finish(): boolean {
       if (result === undefined) stdout.write(held.join(''))
       else {
-        stdout.write(`${result}\n`)
+        target.write(`${result}\n`)
         aside.write(held.join(''))
       }
       return result !== undefined

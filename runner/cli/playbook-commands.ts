@@ -46,8 +46,9 @@ export function playbookCommand(name: string, cwd?: string): PlaybookCommand | u
   if (name === 'plan') {
     const listed = { under: header.listed!.under, at: header.listed!.at - 1 }
     const examples = ['tsplay plan', 'tsplay plan --out plan.json']
+    const output = { ...resultOutput, help: 'json: print the plan as JSON' }
     const own = { ...header, description: planDescription, plan: 'show', listed, examples } as const
-    return { name, playbook, header: own, flags, options: { out, markdown, ...flagRows(flags) } }
+    return { name, playbook, header: own, flags, options: { out, markdown, output, ...flagRows(flags) } }
   }
   const options = {
     ...flagRows(flags),

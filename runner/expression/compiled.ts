@@ -37,6 +37,8 @@ export interface Scope {
   /** Returns the highest-precedence definition of a variable. */
   explain?(name: string):
     | {
+        /** The other definitions, by falling precedence. */
+        readonly overridden?: readonly { readonly value: Compiled }[]
         readonly winner: {
           readonly value?: Compiled
           readonly origin: { readonly layer: string; readonly span?: Span | undefined }

@@ -19,6 +19,8 @@ const jinja = {
   readsNullAsOff: true,
   /** `8.0` stays a float. */
   keepsFloats: true,
+  /** After a loop, `ansible_failed_result.msg` is that of the loop, not of its first failed item. */
+  rescuesWholeLoop: true,
   /** An empty `when:` is no condition. */
   allowsEmptyConditions: true,
   /** Keys without an effect are accepted, such as `poll` without `async`. */

@@ -20,7 +20,7 @@ export const recordedScreens = () =>
         }),
     )
 
-/** Uses the addresses and the user of the manual, and leaves out the settings that only the lab needs. Columns stay aligned. */
+/** Uses the addresses, the version and the user of the manual, and leaves out the settings that only the lab needs. Columns stay aligned. */
 const asInManual = (text: string): string =>
   text
     .replace(
@@ -32,6 +32,7 @@ const asInManual = (text: string): string =>
       '',
     )
     .replace(/^Done in .*\n/m, '')
+    .replace(/v1\.3\d\.\d(?=\+k3s)/g, 'v1.37.1')
     .replaceAll('debian', 'ubuntu')
 
 /** Fills the code block after each `<!-- screen: NAME -->` with the command of a transcript that has `# screen: NAME`. */

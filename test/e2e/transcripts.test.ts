@@ -45,7 +45,7 @@ const preparations: Readonly<Record<string, () => Promise<unknown>>> = {
   '2-first-contact.txt': () => requireSudoPassword(lab, hosts),
   '3-create.txt': () => requireSudoPassword(lab, hosts, false),
   '5-maintain.txt': () => k3sHosts(lab).sh('server-1', offerUpdates(false)),
-  // The stand-in's state.db is not SQLite, so it can be copied only while it is stopped.
+  // Without Python, SQLite can be copied only while k3s is stopped.
   '6-restore.txt': () => k3sHosts(lab).sh('server-1', 'rm -f /usr/bin/python3'),
 }
 

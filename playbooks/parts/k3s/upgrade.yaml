@@ -23,6 +23,10 @@
         fail_msg: k3s_version is not set
         remedies:
           - { text: "Set the new version, or k3s_channel, in the inventory", lines: ["k3s_version: v1.37.1+k3s1"] }
+
+    # Unlike other commands, an upgrade fails without its channel.
+    - include_role: { name: k3s_cluster, tasks_from: channel }
+      when: vars.k3s_channel_is_down === true
   roles: [k3s_upgrade, k3s_binary]
   tasks:
     - include_role: { name: k3s_upgrade, tasks_from: settings }

@@ -3,6 +3,7 @@
 
 # Old kubeconfigs keep working until their client certificate expires.
 - name: Show the next steps
+  when: "!ansible_check_mode"
   debug:
     msg: >-
       all hosts have new certificates. Fetch other copies of the kubeconfig again with <%= tsplayCommand('kubeconfig') %>

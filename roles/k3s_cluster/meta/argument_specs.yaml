@@ -3,7 +3,7 @@ argument_specs:
     short_description: Variables and task files that all roles of a k3s cluster share.
     options:
       k3s_version: { type: str, description: 'The k3s version, such as v1.37.1+k3s1. Without it and k3s_channel, nodes keep their current version.' }
-      k3s_channel: { type: str, description: 'Without k3s_version: install the newest version of a channel, which is stable, latest or a minor version such as v1.37.' }
+      k3s_channel: { type: str, description: 'Without k3s_version: install the newest version of a channel, which is stable, latest or a minor version such as v1.37. If the lookup fails, a running cluster keeps its version.' }
       k3s_channel_url: { type: str, default: 'https://update.k3s.io/v1-release/channels', description: 'The URL where tsplay looks up channels, from your machine.' }
       token: { type: str, no_log: true, description: "The secret that nodes join with. Without it, the first server generates one." }
       agent_token: { type: str, no_log: true, description: "A separate secret for agents. Without it, they join with the token of the servers. It cannot change later." }

@@ -6,7 +6,8 @@
 - import_tasks: status.yaml
 
 # A client timeout is not a failure, because k3s continues the operation in the background.
-- name: Run the command of this step
+- name: Change the encryption keys
+  vars: { tsplay_changes: ["encryption of Secrets: k3s secrets-encrypt <%= k3s_encryption_step.command.join(' ') %>"] }
   k3s_command: { argv: "<%= ['secrets-encrypt', ...k3s_encryption_step.command] %>", installation: <%= k3s_installation %> }
   timeout: <%= 120 * cluster_timeout_factor %>
   # `enable` is not repeated, because k3s does not expect it on a config without a key.

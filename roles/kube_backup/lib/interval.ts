@@ -10,12 +10,21 @@ export interface Interval {
 export const intervalRule =
   'must be minutes or hours that divide an hour or a day, such as 30m or 6h, or 1d or 7d'
 
-const minutesOf: Readonly<Record<string, number>> = { m: 1, h: 60, d: 1440 }
+const minutesOf: Readonly<Record<string, number>> = { m: 1, h: 60, d: 1440, w: 10_080 }
+const words = new Map([
+  ['hourly', '1h'],
+  ['daily', '1d'],
+  ['weekly', '1w'],
+])
 
 /** Backups have fixed times of day, so that a restart never delays one. Returns null if the interval allows none. */
 export function parseInterval(value: unknown): Interval | null {
-  const [, count, unit = ''] = /^(\d+) *([mhd])$/.exec(String(value).trim().toLowerCase()) ?? []
-  const minutes = Number(count) * minutesOf[unit]!
+  // In systemd, M is a month.
+  if (/M\s*$/.test(String(value))) return null
+  const text = String(value).trim().toLowerCase()
+  const [, count, unit = ''] =
+    /^(\d+) *([mhdw]|(?:min|minute|hour|day|week)s?)$/.exec(words.get(text) ?? text) ?? []
+  const minutes = Number(count) * minutesOf[unit.charAt(0)]!
   const hours = minutes / 60
   const seconds = minutes * 60
   if (hours === 7 * 24) return { seconds, cron: '0 0 * * 1', calendar: 'weekly' }

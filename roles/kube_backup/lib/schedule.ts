@@ -42,6 +42,8 @@ export interface ScheduleState {
   /** Since when the timer, or k3s, runs. */
   readonly since: number | null
   readonly hasFailed: boolean
+  /** Whether daylight saving time has begun or ended since the newest backup. */
+  readonly hasShifted?: boolean
 }
 
 /** The time that a backup may take. */
@@ -49,7 +51,7 @@ const graceSeconds = 600
 
 /** @param unit the scheduler: the timer, or the service of k3s */
 export function scheduleFailure(
-  { now, newest, since, hasFailed }: ScheduleState,
+  { now, newest, since, hasFailed, hasShifted }: ScheduleState,
   interval: Interval | null,
   unit: string,
 ): string | null {
@@ -61,7 +63,9 @@ export function scheduleFailure(
   // A server that is off at the scheduled time misses its backup, so a later start does not count as one.
   const last = newest ?? since
   const hasJustStarted = since !== null && now - since <= graceSeconds
-  return last !== null && !hasJustStarted && now - last > interval.seconds + graceSeconds
+  return last !== null &&
+    !hasJustStarted &&
+    now - last > interval.seconds + graceSeconds + (hasShifted ? 3600 : 0)
     ? `a scheduled backup is overdue: ${log}`
     : null
 }

@@ -8,7 +8,9 @@ const script = shellScript(
   'probe',
   ['prefix', 'unit'],
   `echo "now $(date +%s)"
-echo "newest $(stat -c %Y -- "$prefix"*[0-9Zp] 2>/dev/null | sort -n | tail -n 1)"
+newest=$(stat -c %Y -- "$prefix"*[0-9Zp] 2>/dev/null | sort -n | tail -n 1)
+echo "newest $newest"
+[ -z "$newest" ] || [ "$(date -d "@$newest" +%z)" = "$(date +%z)" ] || echo 'shifted 1'
 systemctl is-active --quiet "$unit" 2>/dev/null || exit 0
 started=$(TZ=UTC systemctl show -P ActiveEnterTimestamp "$unit" | cut -d ' ' -f 2,3)
 echo "since $(date -u -d "$started" +%s)"
@@ -36,6 +38,7 @@ export const kubeScheduleState = defineModule({
       now: read('now')!,
       newest: read('newest'),
       since: read('since'),
+      hasShifted: read('shifted') !== null,
       hasFailed: read('failed') !== null,
     }
     return {

@@ -7,7 +7,11 @@ export function kubeBackupList(directory: string) {
     `There are no backups in ${shortPath(directory)}. Make one:`,
     `  ${commandLine({ command: 'backup' })}`,
   ]
-  return { lines: backups.length > 0 ? backupTable(backups) : none, data: { backups } }
+  return {
+    lines: backups.length > 0 ? backupTable(backups) : none,
+    empty: backups.length === 0,
+    data: { backups },
+  }
 }
 
 export const kubeIsBackup = (path: string): boolean => backupAt(path) !== undefined

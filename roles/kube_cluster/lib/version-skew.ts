@@ -24,8 +24,8 @@ export function skewProblems(
       wrongSetting(
         place,
         `${name} runs ${from} and cannot go back to ${to}`,
+        { text: 'Set in the inventory', lines: [`${setting}: ${from}`] },
         `To undo an upgrade, run ${commandText('restore')} with a backup from before it`,
-        { text: 'Otherwise set in the inventory', lines: [`${setting}: ${from}`] },
       ),
     )
   if (server && from !== null && minorOf(to) - minorOf(from) > 1)

@@ -133,6 +133,7 @@ export const kubePlanSummary = pure(
       answers: plans.at(-1)!.answers ?? true,
       names: Object.assign({}, ...plans.map(({ names }) => names)),
       distribution: plans.at(-1)!.distribution ?? 'Kubernetes',
+      servers: plans.at(-1)!.servers,
       ownSettings: sharedSettings(all.map((host) => [host, hostvars[host]!.kube_own_settings ?? []])),
     })
     return { title: 'Plan', lines: planLines(data), data, outline }

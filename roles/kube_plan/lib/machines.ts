@@ -55,11 +55,15 @@ export function machinesOf(
   return { kind: 'node', names: namesOf(known, turns), verbs: Object.fromEntries(found) }
 }
 
-/** More new nodes share one line. */
+/** More new agents share one line. */
 const maxLines = 8
 
 /** Lists the nodes that come and go. Only here does the plan relate a node to its host. */
-export function nodeChanges({ names, verbs: planned }: Machines, turns: readonly Turn[]): OutlineChange[] {
+export function nodeChanges(
+  { names, verbs: planned }: Machines,
+  turns: readonly Turn[],
+  servers: readonly string[] = [],
+): OutlineChange[] {
   const members = new Set(turns.filter(({ change }) => change.member).map(({ host }) => host))
   const hostsTo = (...wanted: string[]): string[] =>
     Object.keys(planned).filter((host) => wanted.includes(planned[host]!))
@@ -69,10 +73,11 @@ export function nodeChanges({ names, verbs: planned }: Machines, turns: readonly
       return {
         action,
         kind: 'node',
-        text: `${members.has(host) ? 'etcd member' : 'node'} ${name}${name === host ? '' : ` (${host})`}`,
+        text: `${members.has(host) ? 'etcd member' : 'node'} ${name}${name === host ? '' : ` (${host})`}${action === 'create' && servers.includes(host) ? ', a server' : ''}`,
       }
     })
-  const added = hostsTo('add')
+  const newServers = hostsTo('add').filter((host) => servers.includes(host))
+  const added = hostsTo('add').filter((host) => !servers.includes(host))
   const parts = linesOf('create', added)
   const folded = {
     action: 'create' as const,
@@ -80,6 +85,7 @@ export function nodeChanges({ names, verbs: planned }: Machines, turns: readonly
     parts,
   }
   return [
+    ...linesOf('create', newServers),
     ...(parts.length > maxLines ? [folded] : parts),
     ...linesOf('delete', hostsTo('remove', 'uninstall')),
   ]

@@ -9,6 +9,7 @@ import type { Turn } from './turns.js'
 
 export interface OutlineSource extends Pick<Plan, 'risks' | 'answers' | 'converges' | 'names'> {
   readonly distribution: string
+  readonly servers?: readonly string[] | undefined
   readonly turns: readonly Turn[]
   /** The steps of the summary, with their phases. */
   readonly steps: readonly Recorded[]
@@ -67,7 +68,7 @@ export function outlineOf(plan: Summary, source: OutlineSource): OutlineInput {
   const wiped = nodesOf(steps, 'wipe').map(nameOf)
   return {
     changes: [
-      ...nodeChanges(machines, turns),
+      ...nodeChanges(machines, turns, source.servers),
       ...source.ownSettings,
       ...settingChanges(plan),
       ...(isKnown || steps.length === 0 || !source.converges ? [] : [unread]),

@@ -32,6 +32,7 @@ export interface Plan {
   readonly risks: readonly string[]
   readonly skips: readonly Skipped[]
   readonly distribution: Spec['distribution']
+  readonly servers: readonly string[]
   /** The name of the node of each host. */
   readonly names: Readonly<Record<string, string>>
   /** Whether the operation applies the inventory. */
@@ -111,6 +112,7 @@ export function planOf(spec: Spec, state: State, request: Request): Plan {
     ],
     skips: skippedOf(cluster, request),
     distribution: spec.distribution,
+    servers: spec.nodes.filter(({ server }) => server).map(({ host }) => host),
     names: Object.fromEntries(
       spec.nodes.map(({ host }) => [host, cluster.nodeName({ host, action: 'none' })]),
     ),

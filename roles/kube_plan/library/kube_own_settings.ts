@@ -1,23 +1,43 @@
-import { defineControl, z } from 'tsplay'
+import { type Control, defineControl, z } from 'tsplay'
 import { documentedVariables } from 'tsplay/kit'
-import { settingLines } from '../lib/own-settings.js'
+import { settingLines, showsValue } from '../lib/own-settings.js'
+
+/** Evaluates a template. Hides an encrypted value, and paths of this machine, which would bind a saved plan to it. */
+function computed(name: string, control: Control): unknown {
+  const read = (variable: string): unknown => control.scope.lookup(variable)?.value
+  try {
+    const value = read(name)
+    const text = typeof value === 'string' ? value.trim() : JSON.stringify(value)
+    const isLocal = ['inventory_dir', 'playbook_dir'].some((each) => text.includes(`${read(each)}/`))
+    return isLocal || control.redact(text) === '***' ? undefined : value
+  } catch {
+    // The task that needs the value reports the error.
+    return undefined
+  }
+}
 
 export const kubeOwnSettings = defineControl({
   name: 'kube_own_settings',
   doc: {
     summary: 'Describe the settings that the user has given a host',
-    description: 'Sets `kube_own_settings`, for the plan of a new cluster. It evaluates no template.',
+    description: 'Sets `kube_own_settings`, for the plan of a new cluster.',
     examples: ['- kube_own_settings: {}'],
   },
   args: z.strictObject({}),
   sets: ['kube_own_settings'],
-  run(_args, { scope }) {
+  run(_args, control) {
+    const { scope } = control
+    const other = scope.lookup('kube_is_server')?.value ? 'agent' : 'server'
     const lines = [...documentedVariables()].flatMap(([name, { option }]) => {
       const { origin, value } = scope.explain?.(name)?.winner ?? {}
       if (!origin || !/(group|host|extra)-vars/.test(origin.layer)) return []
-      // Values of single hosts would make the plan as long as the inventory.
-      const isShown = !option.no_log && !origin.layer.includes('host-vars')
-      return settingLines({ name, value: isShown ? value?.constant?.value : undefined })
+      if ([`${other}_config_yaml`, `extra_${other}_args`].includes(name)) return []
+      if (option.no_log) return settingLines({ name, value: undefined })
+      if (value?.constant) return settingLines({ name, value: value.constant.value })
+      return settingLines({
+        name,
+        value: showsValue(name) && option.type !== 'path' ? computed(name, control) : undefined,
+      })
     })
     return { facts: { kube_own_settings: lines.sort() } }
   },

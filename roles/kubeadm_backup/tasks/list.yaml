@@ -6,5 +6,5 @@
   when: "!vars.tsplay_result"
 
 - name: Set the result of the command
-  set_summary: { title: Result, lines: <%= kubeadm_backups.lines %>, data: { snapshots: <%= kubeadm_backups.snapshots %> } }
+  set_summary: { title: Result, lines: <%= kubeadm_backups.lines %>, empty: <%= kubeadm_backups.snapshots.length === 0 %>, data: { snapshots: <%= kubeadm_backups.snapshots %> } }
   when: vars.tsplay_result === true

@@ -59,6 +59,8 @@ export interface AppOptions extends Omit<RunFields, OptionalField>, Partial<Pick
   readonly planOut?: string | undefined
   /** The file for the plan as Markdown, or `-` for stdout. */
   readonly planMarkdown?: string | undefined
+  /** Whether stdout gets only the plan, as JSON. */
+  readonly planJson?: boolean | undefined
   /** Shows progress and results, but the tasks only with `-v`. */
   readonly isBrief?: boolean | undefined
   /** In a terminal, asks for what is missing, such as unknown host keys, instead of failing. */

@@ -11,6 +11,7 @@ import { replaceFile } from '../replace-file.js'
 import { stampOf } from '../resume/watch-files.js'
 import { refusal } from './consent.js'
 import { bindingLines, fingerprintOf } from './fingerprint.js'
+import { planJson } from './json.js'
 import { differencesOf, readPlan } from './plan-file.js'
 import { type Loaded, type Prediction, predict, reviewedIn } from './predict.js'
 import { planMarkdown } from './text.js'
@@ -75,10 +76,11 @@ async function show(loaded: Loaded, options: AppOptions, context: ProcessContext
   const { cwd, stdout, stderr } = context
   for (const path of [planOut, markdown]) if (path !== undefined) checkTarget(resolve(cwd, path))
   const aside = { ...context, stdout: { write: (text: string) => stderr.write(text) } }
-  const shown = await predict(loaded, options, markdown === '-' ? aside : context)
+  const shown = await predict(loaded, options, markdown === '-' || options.planJson ? aside : context)
   if (!shown.isComplete) return shown.exitCode
   if (planOut !== undefined)
     replaceFile(resolve(cwd, planOut), `${JSON.stringify(fingerprintOf(shown, options, cwd), null, 2)}\n`)
+  if (options.planJson) stdout.write(planJson(shown))
   if (markdown === '-') stdout.write(planMarkdown(shown.rows))
   else if (markdown !== undefined) replaceFile(resolve(cwd, markdown), planMarkdown(shown.rows))
   return shown.exitCode

@@ -19,7 +19,7 @@ import type { RunRequest } from '../start-run.js'
 const refusedOptions = ['on', 'shard', 'resume', 'step', 'start-at-task', 'tags', 'skip-tags'] as const
 
 /** Advice for the options of other commands. */
-function optionHints({ name, flags, header }: PlaybookCommand): Record<string, string> {
+function optionHints({ name, flags, options }: PlaybookCommand): Record<string, string> {
   const confirm = flags.get('confirm')
   return {
     yes: confirm
@@ -27,7 +27,7 @@ function optionHints({ name, flags, header }: PlaybookCommand): Record<string, s
       : `tsplay ${name} does not ask for a yes`,
     plan: 'only tsplay apply takes a saved plan',
     o: `tsplay ${name} has no result to print; --output jsonl prints its events`,
-    json: header.hasResult ? 'did you mean -o json?' : '--output jsonl prints the events of a run',
+    json: 'output' in options ? 'did you mean -o json?' : '--output jsonl prints the events of a run',
     markdown: 'only tsplay plan writes Markdown',
     ...flagHints(flags),
   }
@@ -63,9 +63,13 @@ function parse(command: PlaybookCommand, argv: readonly string[], cwd: string) {
   if (plan !== undefined && given.check) throw usage('--plan and --check cannot be used together')
   const ansible = readAnsibleSettings(process.env, cwd)
   const { hasResult = false } = header
-  if (hasResult && given.output !== undefined && !resultOutput.choices!.includes(given.output))
+  const hasJson = 'output' in command.options
+  const planJson = name === 'plan' && given.output === 'json'
+  if (planJson && markdown === '-')
+    throw usage('--markdown - and --output json cannot be used together', 'write the Markdown to a file')
+  if (hasJson && given.output !== undefined && !resultOutput.choices!.includes(given.output))
     throw usage(`--output must be one of ${resultOutput.choices!.join(', ')}, not '${given.output}'`)
-  if (hasResult && given.output === 'json') given.output = 'auto'
+  if (hasJson && given.output === 'json') given.output = 'auto'
   const run = withFlags(flags, { argv, values, operands: positionals, cwd }, () =>
     readOptions({ ...given, ...(name === 'plan' && { check: true }) }, [playbook], ansible),
   )
@@ -79,6 +83,7 @@ function parse(command: PlaybookCommand, argv: readonly string[], cwd: string) {
     planFile: plan,
     planOut: out,
     planMarkdown: markdown,
+    planJson,
     isBrief: true,
     isInteractive: consent === 'ask',
   }

@@ -20,7 +20,7 @@ import { notify } from '../task/handlers.js'
 import { failedItem } from '../task/item.js'
 import { performMeta } from '../task/meta.js'
 import { cutOutputProblem, isCut } from '../task/registered.js'
-import { runTask, type TaskOutcome } from '../task/task.js'
+import { loopMessages, runTask, type TaskOutcome } from '../task/task.js'
 import type { TaskRun } from '../task/task-run.js'
 import { performInclude } from './include.js'
 import { createLookahead } from './lookahead.js'
@@ -65,14 +65,15 @@ export interface HostStep {
 }
 
 /** Returns the result of a failed task. For a loop, that is the first failed item plus the `results` of all items. */
-function failedResult({ items }: HostTaskResult, isLoop: boolean): unknown {
+function failedResult({ items }: HostTaskResult, { loop, span }: Task): unknown {
   const first = items.find(({ status }) => status === 'failed')?.result
   const results = items.map(({ status, result }) => ({
     ...result,
     changed: status === 'changed' || result.changed === true,
     failed: status === 'failed',
   }))
-  return isLoop ? { ...first, results } : first
+  if (loop === undefined) return first
+  return { ...first, results, ...(dialectOf(span).rescuesWholeLoop && { msg: loopMessages.failed }) }
 }
 
 /** Creates the stepper that runs the tasks, includes and meta actions of one batch. */
@@ -214,7 +215,7 @@ function concludeTask(
       failure: {
         task: titleFor(run, batch, step, task, task.name, [host]) ?? info.name,
         action: task.action.module.name,
-        result: failedResult(result, task.loop !== undefined),
+        result: failedResult(result, task),
       },
     })
   if (failed && !step.rescuable) setState(host, 'failed')

@@ -25,12 +25,11 @@ export function includeVars(
     const current = args.hash_behaviour === 'merge' ? scope.lookup(name) : undefined
     return current && constant(current.exact ?? current.value)
   }
-  includeVariables(
-    context.host,
-    included.map(([name, each]) => [name, mergedInto(baseOf(name), each)]),
-  )
+  const merged = included.map(([name, each]): [string, Variable] => [name, mergedInto(baseOf(name), each)])
+  includeVariables(context.host, merged)
   // The values may be secrets, so only a registered result has them.
-  if (context.task.register) onValues?.(valuesOf(included, context))
+  if (context.task.register)
+    onValues?.(valuesOf(context.batch.play.mergesMappings ? included : merged, context))
   return paths
 }
 

@@ -336,7 +336,7 @@ function unknownValue(reason: string): Compiled {
   }
 }
 
-const loopMessages: Partial<Record<TaskStatus, string>> = {
+export const loopMessages: Partial<Record<TaskStatus, string>> = {
   failed: 'One or more items failed',
   skipped: 'All items skipped',
 }

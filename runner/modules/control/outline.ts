@@ -85,5 +85,6 @@ export type Outline = z.output<typeof outline>
 
 export type OutlinedSummary = Summary & {
   readonly outline?: Outline | undefined
+  readonly empty?: boolean | undefined
   readonly secret?: boolean | undefined
 }

@@ -32,6 +32,12 @@ export const setSummaryModule = defineControl({
       .describe(
         'Leave it out of the output and the reports. Only a command that prints the section `Result` shows it.',
       ),
+    empty: z
+      .boolean()
+      .optional()
+      .describe(
+        'With the title `Result`: the lines only say that there is none, so they go to standard error.',
+      ),
     outline: outline
       .optional()
       .describe('With the title `Plan`: what `tsplay apply` shows instead of `lines`.'),

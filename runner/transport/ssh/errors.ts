@@ -29,7 +29,7 @@ const hints: Partial<Record<ConnectErrorCode, string>> = {
 }
 
 /** Converts a connection failure to a `ConnectError` with a one-line message. */
-export function connectError(settings: Settings, error: RawError): ConnectError {
+export function connectError(settings: Settings, error: RawError, platform = process.platform): ConnectError {
   if (error instanceof ConnectError) return error
   const where = `${settings.address} port ${settings.port}`
   const code = codeOf(error)
@@ -46,7 +46,11 @@ export function connectError(settings: Settings, error: RawError): ConnectError 
       `${where} has no algorithm in common with tsplay: ${error.message}`,
       'its sshd may allow only algorithms that tsplay does not support',
     )
-  return new ConnectError(code, messages[code] ?? `${where}: ${error.message}`, hints[code])
+  const hint =
+    platform === 'darwin' && error.code === 'EHOSTUNREACH'
+      ? `${hints.unreachable}, and that your terminal has the permission Local Network (System Settings, Privacy & Security)`
+      : hints[code]
+  return new ConnectError(code, messages[code] ?? `${where}: ${error.message}`, hint)
 }
 
 function codeOf(error: RawError): ConnectErrorCode {

@@ -3,6 +3,7 @@ import { once } from 'node:events'
 import { chmodSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
+import { fromSqlite, toSqlite } from '../../lab/k3s/src/store/sqlite-file.js'
 import { temporaryFolder } from '../../support/playbook.js'
 
 const scripts = resolve(import.meta.dirname, '../../../roles/k3s_sqlite/files')
@@ -62,6 +63,14 @@ describe.skipIf(!hasPrograms).each([
     expect(readFileSync(`${backup}/token`, 'utf8')).toBe('K10a::server:b\n')
     for (const path of ['', 'token', 'db/state.db'])
       expect(statSync(`${backup}/${path}`).mode & 0o077).toBe(0)
+  })
+
+  it.each([2, 4058, 4059, 8150, 300_000])("copies the stand-in's database of %i bytes", (size) => {
+    const { dir, database, backUp, backups } = server(programs)
+    const text = ''.padEnd(size, '0123456')
+    writeFileSync(database, toSqlite(text))
+    expect(backUp()).toMatchObject({ status: 0, stderr: '' })
+    expect(fromSqlite(readFileSync(`${dir}/tsplay/${backups()[2]}/db/state.db`))).toBe(text)
   })
 
   it('keeps the old backups if the database is damaged', () => {

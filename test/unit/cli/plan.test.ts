@@ -277,3 +277,24 @@ describe('a saved plan', () => {
     )
   })
 })
+
+it('-o json prints only the plan, without secrets, and nothing after a failure', async () => {
+  const host = temporaryFolder({ old: '' })
+  const cwd = project(`
+- { set_fact: { word: hunter2hunter2 }, no_log: true }
+- { name: Clean up, file: { path: ${host}/old, state: absent } }
+- debug: { msg: the word is <%= word %> }
+- { fail: { msg: broken }, when: vars.breaks !== undefined }
+`)
+  const { code, stdout } = await tsplay(cwd, 'plan', '-o', 'json', '-v', '--fail-on-change')
+  expect([code, existsSync(`${host}/old`)]).toEqual([3, true])
+  expect(JSON.parse(stdout)).toMatchObject({
+    changed: true,
+    changes: [{ action: 'delete', text: expect.stringContaining(`${host}/old`), hosts: ['a', 'b'] }],
+    notes: [{ text: 'the word is ***' }],
+  })
+  expect(await tsplay(cwd, 'plan', '-o', 'json', '-e', 'breaks=1')).toMatchObject({ code: 2, stdout: '' })
+  await expect(tsplay(cwd, 'plan', '-o', 'json', '--markdown', '-')).rejects.toThrow(
+    'cannot be used together',
+  )
+})

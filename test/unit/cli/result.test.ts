@@ -36,3 +36,9 @@ it('a playbook without a result keeps its output on stdout, and has no JSON', as
   expect(await status([], message)).toEqual({ code: 0, out: 'note\n', err: '' })
   await expect(status(['-o', 'json'], message)).rejects.toThrow('no result to print')
 })
+
+it('the advice for an empty list goes to stderr', async () => {
+  const empty = { set_summary: { ...result.set_summary, lines: ['make one'], empty: true } }
+  expect(await status([], empty)).toEqual({ code: 0, out: '', err: 'make one\n' })
+  expect(await status(['-o', 'json'], empty)).toEqual({ code: 0, out: '[]\n', err: '' })
+})

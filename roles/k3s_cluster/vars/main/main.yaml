@@ -18,6 +18,7 @@ k3s_manifest_host: >-
   <%= k3s_api_servers.includes(k3s_first_server) ? k3s_first_server : k3s_api_servers[0] %>
 
 k3s_release_undecided: <%= vars.k3s_inherited_release === undefined && (k3s_version === null || k3s_version !== facts.k3s.installed) %>
+k3s_channel_is_down: <%= vars.k3s_channels !== undefined && vars.k3s_channels.status !== 200 %>
 k3s_channel_unresolved: <%= k3s_version === null && k3s_channel !== null && k3s_channel_release === null %>
 
 # Each release is stored in its own file and `k3s` is a hard link to the active one, so switching takes a single rename.

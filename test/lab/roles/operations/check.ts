@@ -42,6 +42,11 @@ export const runInCheckMode = async (
 
 export const describeCheck = (cluster: OperatedCluster): void => {
   describe('check mode', () => {
+    it('the plan of a key rotation names its command', async () => {
+      const { output } = await cluster.run('tsplay secrets-encryption', '--rotate', '--check')
+      expect(output).toContain('~ encryption of Secrets: k3s secrets-encrypt ')
+    })
+
     it.each(Object.entries(playbooks))('%s.yaml succeeds and writes nothing', async (name, words) => {
       const folder = join(cluster.lab.dir, 'checked')
       const given = [

@@ -9,12 +9,18 @@ it.each([
   ['60m', '0 */1 * * *', '00/1:00'],
   ['6H', '0 */6 * * *', '00/6:00'],
   ['24h', '0 0 * * *', 'daily'],
+  ['daily', '0 0 * * *', 'daily'],
+  ['1w', '0 0 * * 1', 'weekly'],
+  ['30min', '*/30 * * * *', '*:00/30'],
   ['7d', '0 0 * * 1', 'weekly'],
 ])('schedules %s', (text, cron, calendar) => expect(parseInterval(text)).toMatchObject({ cron, calendar }))
 
-it.each(['0m', '0h', '7m', '90m', '5h', '2d', 6, 'daily', '', null])('refuses the interval %j', (text) => {
-  expect(parseInterval(text)).toBeNull()
-})
+it.each(['0m', '0h', '7m', '90m', '5h', '2d', 6, '1M', '6 M', '1month', '30ms', '2w', '', null])(
+  'refuses the interval %j',
+  (text) => {
+    expect(parseInterval(text)).toBeNull()
+  },
+)
 
 it('gives k3s no setting that the user has not asked for', () => {
   expect(k3sSnapshotSettings(undefined, undefined)).toEqual({})
@@ -48,6 +54,8 @@ it.each([
     expect.stringContaining('overdue'),
   ],
   ['the same, just after the boot', { newest: 2000, since: 9900 }, null],
+  ['an hour of delay', { newest: 2700 }, expect.stringContaining('overdue')],
+  ['the same, at the end of daylight saving time', { newest: 2700, hasShifted: true }, null],
   ['no backup', {}, expect.stringContaining('overdue')],
   ['a failure', { newest: 9000, hasFailed: true }, expect.stringContaining('has failed')],
   ['a stopped timer', { newest: 9000, since: null }, expect.stringContaining('does not run')],

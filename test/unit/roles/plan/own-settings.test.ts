@@ -1,9 +1,16 @@
 import { expect, it } from 'vitest'
-import { settingLines } from '../../../../roles/kube_plan/lib/own-settings.js'
+import { settingLines, sharedSettings } from '../../../../roles/kube_plan/lib/own-settings.js'
+import { play } from '../../../support/playbook.js'
 
 it.each([
   ['k3s_disable', ['traefik', 'servicelb'], ['k3s_disable: traefik, servicelb']],
   ['server_config_yaml', 'tls-san: [shop.lan]', ['server_config_yaml.tls-san: shop.lan']],
+  ['extra_server_args', '', []],
+  [
+    'extra_server_args',
+    '--cluster-cidr 10.8.0.0/16\n --flannel-backend=none',
+    ['extra_server_args --cluster-cidr: 10.8.0.0/16', 'extra_server_args --flannel-backend: none'],
+  ],
   ['token', undefined, ['token is set']],
   ['cluster_charts', [{ name: 'shop' }], []],
 ])('the plan of a new cluster describes %s', (name, value, lines) => {
@@ -21,4 +28,32 @@ it.each([
 ])('it names %s without the secret in %j', (name, value) => {
   const text = settingLines({ name, value }).join()
   expect([text.includes(name), text.includes('hunter2')]).toEqual([true, false])
+})
+
+it('shows a setting with templates as the server gets it', async () => {
+  const inventory = `server: { hosts: { a: { ip: 192.0.2.1 } } }
+all:
+  vars:
+    ansible_connection: local
+    agent_config_yaml: 'debug: true'
+    airgap_dir: '{{ inventory_dir }}/files'
+    server_config_yaml: |
+      node-ip: {{ ip }}
+      flannel-backend: none
+      etcd-s3-secret-key: hunter{{ 2 }}
+`
+  const playbook = `- hosts: a
+  gather_facts: false
+  vars: { kube_is_server: true }
+  tasks: [kube_own_settings: {}, debug: { msg: "<%= vars.kube_own_settings.join('; ') %>" }]
+`
+  const { messages, stderr, stdout } = await play(playbook, { files: { 'inventory.yaml': inventory } })
+  expect(messages, stderr + stdout).toEqual([
+    'a: airgap_dir is set; server_config_yaml.etcd-s3-secret-key: ***; server_config_yaml.flannel-backend: none; server_config_yaml.node-ip: 192.0.2.1',
+  ])
+})
+
+it('gives one line to a key with many values', () => {
+  const changes = sharedSettings([1, 2, 3, 4].map((at) => [`h${at}`, [`ip: ${at}`, `rack: ${at % 2}`]]))
+  expect(changes.map(({ text }) => text)).toEqual(['ip differs between the hosts', 'rack: 1', 'rack: 0'])
 })

@@ -29,7 +29,7 @@ function replaceFile(file: string, content: string | Buffer, mode: number, durab
   const temporary = `${file}.tmp${process.pid}`
   const fd = fs.openSync(temporary, 'w', mode)
   try {
-    fs.writeSync(fd, content as string)
+    fs.writeFileSync(fd, content)
     fs.fchmodSync(fd, mode)
     if (durable) fs.fsyncSync(fd)
   } finally {

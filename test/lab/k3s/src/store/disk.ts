@@ -11,6 +11,7 @@ import {
   type Snapshot,
   toSnapshot,
 } from './kv.js'
+import { fromSqlite, toSqlite } from './sqlite-file.js'
 
 /** Raft's persistent state. Term and vote must survive a restart, or a server could vote twice in one term. */
 export interface HardState {
@@ -32,6 +33,9 @@ export class Disk {
     private readonly hardFile: string,
   ) {}
 
+  protected encode: (text: string) => Buffer = (text) => Buffer.from(text)
+  protected decode: (file: Buffer) => string = String
+
   /** Whether a datastore exists on disk. */
   get exists(): boolean {
     return fs.existsSync(this.snapshotFile)
@@ -39,7 +43,7 @@ export class Disk {
 
   /** Loads the latest state. Drops a last line that was only partially written before a power cut. */
   load(): Kv {
-    const text = readText(this.snapshotFile)
+    const text = this.exists ? this.decode(fs.readFileSync(this.snapshotFile)) : undefined
     const kv = text === undefined ? emptyKv() : fromSnapshot(JSON.parse(text) as Snapshot)
     for (const line of (readText(this.walFile) ?? '').split('\n')) {
       const change = parseLine(line)
@@ -71,11 +75,35 @@ export class Disk {
   /** Writes the state as the new snapshot, and truncates the log. */
   install(kv: Kv): void {
     fs.mkdirSync(path.dirname(this.walFile), { recursive: true, mode: 0o700 })
-    writeFile(this.snapshotFile, JSON.stringify(toSnapshot(kv)))
+    writeFile(this.snapshotFile, this.encode(JSON.stringify(toSnapshot(kv))))
     if (this.fd !== undefined) fs.closeSync(this.fd)
     this.fd = fs.openSync(this.walFile, 'w', 0o600)
     fs.fdatasyncSync(this.fd)
     this.walBytes = 0
+  }
+}
+
+/** sqlite3 does not read the stand-in's log, so each change also reaches the database after a moment. */
+class SqliteDisk extends Disk {
+  protected override encode = toSqlite
+  protected override decode = fromSqlite
+  private checkpoint: NodeJS.Timeout | undefined
+
+  override append(change: Change, kv: Kv): void {
+    super.append(change, kv)
+    this.checkpoint ??= setTimeout(() => {
+      try {
+        if (this.exists) this.install(kv)
+      } catch {
+        // On a full disk, the log still has the changes.
+      }
+    }, 500).unref()
+  }
+
+  override install(kv: Kv): void {
+    clearTimeout(this.checkpoint)
+    this.checkpoint = undefined
+    super.install(kv)
   }
 }
 
@@ -101,5 +129,5 @@ export function etcdDisk(dbDir: string): Disk {
 /** Returns the files of the SQLite stand-in. */
 export function sqliteDisk(dbDir: string): Disk {
   const file = path.join(dbDir, 'state.db')
-  return new Disk(file, `${file}-wal`, `${file}-shm`)
+  return new SqliteDisk(file, `${file}-log`, `${file}-vote`)
 }
