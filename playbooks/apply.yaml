@@ -40,6 +40,9 @@
 - name: Remove the nodes that left the inventory and are down
   import_playbook: parts/shared/prune-first.yaml
 
+- name: Warn of certificates that expire soon
+  import_playbook: parts/shared/expiry.yaml
+
 - name: Prepare the hosts, with their runtime, cgroup driver and firewall
   import_playbook: parts/<%= kube_distribution %>/prepare.yaml
   vars: { kubeadm_mode: cluster }

@@ -29,6 +29,9 @@
 - name: Leave out unreachable agents, with --skip-unreachable
   import_playbook: parts/shared/skip.yaml
 
+- name: Warn of certificates that expire soon
+  import_playbook: parts/shared/expiry.yaml
+
 - name: Prepare the hosts, with their runtime, cgroup driver and firewall
   import_playbook: parts/<%= kube_distribution %>/prepare.yaml
   vars: { kubeadm_mode: cluster }

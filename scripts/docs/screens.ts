@@ -31,6 +31,8 @@ const asInManual = (text: string): string =>
       /^ {2}\+ (?:\w+_config_yaml|airgap_dir|cluster_network_check|cluster_timeout_factor|k3s_mirror)\b.*\n/gm,
       '',
     )
+    // The headings of those settings.
+    .replace(/^(?:(?:agent|server)-\d(?:, )?)+\n(?! {2}[-+~?] )/gm, '')
     .replace(/^Done in .*\n/m, '')
     .replace(/v1\.3\d\.\d(?=\+k3s)/g, 'v1.37.1')
     .replaceAll('debian', 'ubuntu')

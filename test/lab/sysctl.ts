@@ -4,9 +4,10 @@ import { MACHINE_DIR } from './paths.js'
 
 /**
  * The minimum sysctl values while a lab is running. Hosts route their traffic through this machine, and all their systemd
- * instances share one inotify limit, whose default of 128 is exhausted by about 15 hosts.
+ * instances share one inotify limit, whose default of 128 is exhausted by about 15 hosts. With less than 8192, node_prep
+ * would raise that limit for the whole machine.
  */
-const MINIMUMS = { 'net.ipv4.ip_forward': 1, 'fs.inotify.max_user_instances': 4096 } as const
+const MINIMUMS = { 'net.ipv4.ip_forward': 1, 'fs.inotify.max_user_instances': 8192 } as const
 
 const SAVED_DIR = join(MACHINE_DIR, 'sysctl')
 
@@ -18,7 +19,7 @@ export const raiseSysctls = (): void => {
   for (const [name, minimum] of Object.entries(MINIMUMS)) {
     const value = readFileSync(fileOf(name), 'utf8')
     if (Number(value) >= minimum) continue
-    writeFileSync(join(SAVED_DIR, name), value)
+    if (!existsSync(join(SAVED_DIR, name))) writeFileSync(join(SAVED_DIR, name), value)
     writeFileSync(fileOf(name), `${minimum}`)
   }
 }

@@ -158,6 +158,10 @@ export const topologies = {
     datastore: 'sqlite',
     steps: [
       'create',
+      'tunnel',
+      'expiringCertificate',
+      'forcedReboot',
+      'copiedBackup',
       'largeDatabase',
       'onlineBackups',
       'scheduledSqlite',

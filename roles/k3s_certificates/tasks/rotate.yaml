@@ -3,6 +3,7 @@
   register: k3s_rotation_stat
 
 - name: Generate new keys and certificates
+  vars: { tsplay_topic: means }
   when: k3s_rotation_stat.stat?.exists !== true
   block:
     - include_role: { name: kube_rolling }

@@ -2,6 +2,10 @@
   fail: { problems: <%= k3s_schedule_problems %> }
   when: k3s_schedule_problems.length > 0
 
+- name: Check that the command of the backups can run
+  fail: { problems: [<%= kubeCommandWithEtcd() %>] }
+  when: k3s_backup_command !== null && k3s_has_etcd
+
 - name: Check that the server can run the timer
   when: k3s_needs_timer
   block:

@@ -42,6 +42,8 @@ export interface ScheduleState {
   /** Since when the timer, or k3s, runs. */
   readonly since: number | null
   readonly hasFailed: boolean
+  /** Why `cluster_backup_command` has failed. */
+  readonly copyFailure?: string | undefined
   /** Whether daylight saving time has begun or ended since the newest backup. */
   readonly hasShifted?: boolean
 }
@@ -51,12 +53,13 @@ const graceSeconds = 600
 
 /** @param unit the scheduler: the timer, or the service of k3s */
 export function scheduleFailure(
-  { now, newest, since, hasFailed, hasShifted }: ScheduleState,
+  { now, newest, since, hasFailed, hasShifted, copyFailure }: ScheduleState,
   interval: Interval | null,
   unit: string,
 ): string | null {
   const log = `see journalctl -u ${unit.replace('.timer', '')}`
   if (hasFailed) return `the last scheduled backup has failed: ${log}`
+  if (copyFailure) return `the last scheduled backup is only on this server, because ${copyFailure}`
   if (interval === null) return null
   if (since === null && unit.endsWith('.timer'))
     return `${unit} does not run, so no backup is taken: apply the inventory`

@@ -11,6 +11,7 @@ const script = shellScript(
 newest=$(stat -c %Y -- "$prefix"*[0-9Zp] 2>/dev/null | sort -n | tail -n 1)
 echo "newest $newest"
 [ -z "$newest" ] || [ "$(date -d "@$newest" +%z)" = "$(date +%z)" ] || echo 'shifted 1'
+sed 's/^/copy /' /etc/rancher/k3s/tsplay-backup/copy/failure /etc/kubernetes/tsplay/backup/copy/failure 2>/dev/null
 systemctl is-active --quiet "$unit" 2>/dev/null || exit 0
 started=$(TZ=UTC systemctl show -P ActiveEnterTimestamp "$unit" | cut -d ' ' -f 2,3)
 echo "since $(date -u -d "$started" +%s)"
@@ -39,6 +40,7 @@ export const kubeScheduleState = defineModule({
       newest: read('newest'),
       since: read('since'),
       hasShifted: read('shifted') !== null,
+      copyFailure: /^copy (.+)$/m.exec(output)?.[1],
       hasFailed: read('failed') !== null,
     }
     return {

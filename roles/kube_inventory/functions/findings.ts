@@ -1,6 +1,7 @@
 import type { Check } from 'tsplay'
 import { backupFindings } from '../lib/backups.js'
 import { chartFindings } from '../lib/charts.js'
+import { clientUrlFindings } from '../lib/client-url.js'
 import { clusterOf } from '../lib/cluster.js'
 import { componentFindings } from '../lib/components.js'
 import { consentFindings } from '../lib/consent.js'
@@ -36,6 +37,7 @@ export const kubeInventoryFindings: Check = (input) => {
     ...copyFindings(cluster),
     ...ingressFindings(cluster),
     ...backupFindings(cluster),
+    ...clientUrlFindings(cluster),
     ...consentFindings(cluster),
   ]
 }

@@ -1,4 +1,6 @@
 import type { Finding } from 'tsplay'
+import { type Problem, wrongSetting } from 'tsplay/kit'
+import { commandWithEtcd, credentialProblems, timeoutProblems } from 'tsplay/roles/kube_backup/lib/command.js'
 import { scheduleProblems } from 'tsplay/roles/kube_backup/lib/schedule.js'
 import { type Cluster, noEffect, refusal } from './cluster.js'
 import { settingsOfK3s } from './components.js'
@@ -14,17 +16,41 @@ function ownSettings(server: string, cluster: Cluster) {
   }
 }
 
+function intervalProblems(server: string, cluster: Cluster): Problem[] {
+  const interval = cluster.settingOf(server, 'cluster_backup_interval')
+  const retention = cluster.settingOf(server, 'cluster_backup_retention')
+  if (interval ? interval.value === undefined : !retention) return []
+  return scheduleProblems(interval?.value, retention?.value, ownSettings(server, cluster))
+}
+
+function commandProblems(server: string, { settingOf, distribution, servers }: Cluster): Problem[] {
+  const read = (name: string): unknown => settingOf(server, name)?.value
+  const isSet = (name: string): boolean =>
+    settingOf(server, name) !== undefined && read(name) !== null && read(name) !== ''
+  if (!isSet('cluster_backup_command')) return []
+  if (distribution === 'k3s' && servers.size > 1) return [commandWithEtcd()]
+  if (!isSet('cluster_backup_interval') && (distribution === 'k3s' || !isSet('kubeadm_backup_schedule')))
+    return [
+      wrongSetting(
+        'cluster_backup_command',
+        "'cluster_backup_command' needs an interval",
+        'Also set cluster_backup_interval: 6h',
+      ),
+    ]
+  return [
+    ...credentialProblems(read('cluster_backup_credentials')),
+    ...timeoutProblems(read('cluster_backup_command_timeout')),
+  ]
+}
+
 /** Reports a wrong schedule of backups, and its conflicts. The run checks values that need facts. */
 export function backupFindings(cluster: Cluster): Finding[] {
   const report = cluster.appliesAll ? refusal : noEffect
-  const findings = [...cluster.servers].flatMap((server) => {
-    const interval = cluster.settingOf(server, 'cluster_backup_interval')
-    const retention = cluster.settingOf(server, 'cluster_backup_retention')
-    if (interval ? interval.value === undefined : !retention) return []
-    return scheduleProblems(interval?.value, retention?.value, ownSettings(server, cluster)).map(
+  const findings = [...cluster.servers].flatMap((server) =>
+    [...intervalProblems(server, cluster), ...commandProblems(server, cluster)].map(
       ({ cause, place, remedies }) =>
         report(cluster.settingOf(server, place!.setting)!, cause, remedies?.[0]?.text.toLowerCase()),
-    )
-  })
+    ),
+  )
   return [...new Map(findings.map((finding) => [finding.message, finding])).values()]
 }

@@ -63,6 +63,26 @@ const features: readonly Feature[] = [
       appliedWith: role,
     }),
   ),
+  ...Object.entries({
+    k3s_sqlite: 'tasks/export.yaml',
+    kubeadm_backup: 'tasks/command.yaml',
+    kube_backup: 'tasks/command.yaml',
+  }).map(
+    ([role, file]): Feature => ({
+      setting: 'cluster_backup_command',
+      isRequested: ({ value }) => value !== null,
+      role,
+      file,
+      appliedWith: 'preflight',
+    }),
+  ),
+  {
+    setting: 'kubeconfig_server',
+    isRequested: ({ value }) => value !== null,
+    role: 'kube_kubeconfig',
+    file: 'lib/address.ts',
+    appliedWith: 'kube_kubeconfig',
+  },
   {
     setting: 'print_kubeconfig',
     isRequested: ({ value }) => value === true,

@@ -1,6 +1,7 @@
 import { X509Certificate } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
 import { type Identity, isSameCluster, readIdentity } from 'tsplay/roles/kube_cluster/lib/identity.js'
+import { withAddress } from './address.js'
 
 type Fields = Readonly<Record<string, unknown>>
 
@@ -23,6 +24,8 @@ export interface ClusterAccess {
   readonly name: string
   /** The URL of its API. */
   readonly server: string
+  /** The user's own URL for it, or `default` to drop an earlier one. */
+  readonly via?: string | null | undefined
   /** The kubeconfig of a server. */
   readonly admin: Kubeconfig
   /** The text of the server's `formerCasFile`. */
@@ -41,7 +44,7 @@ export interface ClusterAccess {
   readonly replace?: boolean | undefined
 }
 
-/** The extension of a cluster's entry that names the inventory that wrote it. */
+/** The extension of a cluster's entry that names the inventory that wrote it. With the user's own URL, `endpoint` has that of the cluster. */
 const clusterExtension = 'tsplay.dev/cluster'
 /** The extension of a person's entry. */
 export const userExtension = 'tsplay.dev/user'
@@ -125,8 +128,8 @@ function ownerOf(
   if (!cluster) return !user || isDeepStrictEqual(user, inlineDataOf(access.admin, 'user')) ? 'none' : 'other'
   if (user && !(access.person ? extensionOf(user, userExtension) : isAdministrator(user))) return 'other'
   if (hasCaOf(cluster, identityOf(access.admin, access.formerCas))) return 'this'
-  const isRebuilt =
-    cluster.server === access.server && extensionOf(cluster, clusterExtension)?.inventory === access.inventory
+  const { inventory, endpoint = cluster.server } = extensionOf(cluster, clusterExtension) ?? {}
+  const isRebuilt = endpoint === access.server && inventory === access.inventory
   return isRebuilt ? 'rebuilt' : 'other'
 }
 
@@ -152,6 +155,8 @@ export interface Addition {
   readonly kubeconfig: Kubeconfig
   /** The name of the context. */
   readonly context: string
+  /** Whether the entry has the user's own URL. */
+  readonly via?: true
   /** What the user must know about the name, or null. */
   readonly warning: string | null
 }
@@ -165,11 +170,17 @@ export function addCluster(existing: Kubeconfig, access: ClusterAccess): Additio
   // Keep the fields that the user has added to this cluster's entries, such as proxy-url and namespace.
   const kept = (kind: Kind, entry: string) =>
     owner === 'other' ? undefined : fieldsOf(existing, kind, entry)
-  const cluster: Fields = { ...kept('cluster', name), ...inlineDataOf(admin, 'cluster'), server }
-  const extension = { name: clusterExtension, extension: { inventory: access.inventory } }
-  const marked = isDeepStrictEqual(cluster, kept('cluster', name))
-    ? cluster
-    : { ...cluster, extensions: withEntry(extensionsOf(cluster), extension) }
+  const entry = { ...kept('cluster', name), ...inlineDataOf(admin, 'cluster') }
+  const hadOwn = extensionOf(entry, clusterExtension)?.endpoint !== undefined
+  const { cluster, isOwn } = withAddress(entry, server, access.via, hadOwn)
+  const extension = {
+    name: clusterExtension,
+    extension: { inventory: access.inventory, ...(isOwn && { endpoint: server }) },
+  }
+  const marked =
+    isOwn === hadOwn && isDeepStrictEqual(cluster, kept('cluster', name))
+      ? cluster
+      : { ...cluster, extensions: withEntry(extensionsOf(cluster), extension) }
   const user = { ...kept('user', userName), ...(person?.credentials ?? inlineDataOf(admin, 'user')) }
   const context = {
     ...kept('context', userName),
@@ -190,7 +201,7 @@ export function addCluster(existing: Kubeconfig, access: ClusterAccess): Additio
       : owner === 'none' && name !== access.name
         ? `other entries in the kubeconfig have the name ${access.name}, so the context of this cluster is ${userName}`
         : null
-  return { kubeconfig, context: userName, warning }
+  return { kubeconfig, context: userName, warning, ...(isOwn && { via: true }) }
 }
 
 /** Returns the kubeconfig without the administrator's entries of a cluster, or null if it has none. */

@@ -1,6 +1,7 @@
 import { defineControl, ModuleFailure, z } from 'tsplay'
 import { bool, text } from 'tsplay/kit'
 import { inventoryDigest } from 'tsplay/roles/kube_cluster/lib/inventory-digest.js'
+import { clientUrlRule, isClientUrl } from 'tsplay/roles/kube_inventory/lib/client-url.js'
 import { addCluster } from '../lib/kubeconfig.js'
 
 const entries = z.array(z.looseObject({ name: text })).nullish()
@@ -24,6 +25,11 @@ export const k3sKubeconfigModule = defineControl({
   args: z.strictObject({
     name: text.describe('Name of the new cluster, user and context.'),
     server: text.describe('URL of the API server.'),
+    via: text
+      .refine(isClientUrl, clientUrlRule)
+      .nullable()
+      .default(null)
+      .describe('Another URL that leads there. The entry keeps it until this is `default`.'),
     admin: kubeconfig.describe('The kubeconfig of a server (/etc/rancher/k3s/k3s.yaml).'),
     person: z
       .strictObject({

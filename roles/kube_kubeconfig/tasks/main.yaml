@@ -25,6 +25,7 @@
         present: <%= k3s_kubeconfig_old %>
         use: <%= use_context %>
         replace: <%= replace_context %>
+        via: <%= vars.kubeconfig_server ?? null %>
       no_log: true
       register: k3s_kubeconfig_new
 

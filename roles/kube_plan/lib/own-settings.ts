@@ -12,7 +12,7 @@ export interface OwnSetting {
 const described = /^(cluster_(charts|manifests)|extra_manifests|(k3s|kubeadm)_version)$/
 
 /** Any key of these may have a secret. */
-const opaque = /(values|files|envs?|environment|patches)$|registr/
+const opaque = /(values|files|envs?|environment|patches|command)$|registr/
 
 export const showsValue = (name: string): boolean => !described.test(name) && !opaque.test(name)
 

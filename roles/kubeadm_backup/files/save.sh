@@ -32,7 +32,7 @@ else
   done
   [ -e snapshot ] || { echo 'no member of etcd has sent a snapshot' >&2; exit 1; }
 fi
-tar -C /etc/kubernetes --exclude=./tmp -cf kubernetes.tar .
+tar -C /etc/kubernetes --exclude=./tmp --exclude=./tsplay/backup/copy -cf kubernetes.tar .
 key=$(manifest_flag kube-apiserver encryption-provider-config)
 case $key in
   '' | /etc/kubernetes/*) ;;

@@ -36,6 +36,12 @@ cd "$directory"
 mv -T .tsplay-new "$(echo "$time" | tr -d :)"
 
 # The new backup always stays, even if the clock is behind.
-[ "$keep" -gt 0 ] || exit 0
-grep -lsF -- "\"ca\":\"$ca\"" ????-??-??T??????Z/manifest.json | grep -vF "$(echo "$time" | tr -d :)" | sort -r | tail -n "+$keep" |
-  while read -r old; do rm -rf -- "${old%/*}"; done
+if [ "$keep" -gt 0 ]; then
+  grep -lsF -- "\"ca\":\"$ca\"" ????-??-??T??????Z/manifest.json | grep -vF "$(echo "$time" | tr -d :)" | sort -r | tail -n "+$keep" |
+    while read -r old; do rm -rf -- "${old%/*}"; done
+fi
+
+# A slow copy must not hold up other steps on this server.
+trap - EXIT
+exec 9>&-
+[ ! -e "$home/copy/run-command.sh" ] || sh "$home/copy/run-command.sh" "$PWD/$(echo "$time" | tr -d :)"

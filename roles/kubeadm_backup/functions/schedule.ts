@@ -1,5 +1,6 @@
 import { pure } from 'tsplay'
 import { commandText } from 'tsplay/kit'
+import { manifestHead } from 'tsplay/roles/kube_backup/lib/manifest-head.js'
 import { type Timer, timerUnits } from 'tsplay/roles/kube_backup/lib/timer.js'
 import { alignColumns } from 'tsplay/roles/kube_cluster/lib/table.js'
 import type { Hosts, HostVars, TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
@@ -25,9 +26,9 @@ export const kubeadmTimerHosts = pure(
 /** Returns the units of the timer, and the start of each manifest. scheduled.sh adds the fields that may change. */
 export const kubeadmTimerFiles = pure(
   (timer: Timer, { cluster, server, addresses }: { cluster: string; server: string; addresses: Hosts }) => {
-    const head = { format: 1, distribution: 'kubeadm', cluster, server, origin: { inventory: '', addresses } }
+    const head = manifestHead({ distribution: 'kubeadm', cluster, server }, addresses)
     return [
-      { dest: '/etc/kubernetes/tsplay/backup/manifest-head', content: JSON.stringify(head).slice(1, -2) },
+      { dest: '/etc/kubernetes/tsplay/backup/manifest-head', content: head },
       ...timerUnits('/etc/kubernetes/tsplay/backup/scheduled.sh', timer),
     ]
   },

@@ -20,5 +20,7 @@
   copy: { src: <%= item %>, dest: '/etc/kubernetes/tsplay/backup/<%= item %>', mode: '0600' }
   loop: [save.sh, scheduled.sh]
 
+- import_tasks: command.yaml
+
 - include_role: { name: kube_backup, tasks_from: timer }
   vars: { kube_timer_files: "<%= kubeadmTimerFiles(kubeadm_backup_timer, kubeadm_backup_timer_origin) %>" }

@@ -15,10 +15,11 @@ kubeadm_backup_manifest:
 
 kubeadm_backup_calendar: <%= kubeadm_backup_schedule ?? kubeBackupCalendar(vars.cluster_backup_interval) %>
 kubeadm_schedule_problems: <%= kubeScheduleProblems(vars.cluster_backup_interval, vars.cluster_backup_retention, { kubeadm_backup_schedule }) %>
+kubeadm_copy_command: <%= kubeBackupCommand(vars.cluster_backup_command, vars.cluster_backup_credentials, vars.cluster_backup_command_timeout) %>
 kubeadm_backup_timer:
   schedule: <%= kubeadm_backup_calendar %>
   argv: <%= [kubeadm_backup_host_dir, vars.cluster_backup_retention ?? kubeadm_backup_retention, kubeadm_node_name, ...kubeadm_kubectl_argv] %>
-  timeout: <%= kubeadm_timeout * 10 %>
+  timeout: <%= kubeadm_timeout * 10 + (kubeadm_copy_command?.timeout ?? 0) %>
 kubeadm_backup_timer_origin:
   cluster: <%= cluster_context %>
   server: <%= inventory_hostname %>

@@ -41,7 +41,7 @@ done
 rm -f /etc/cni/net.d/10-flannel.conflist /etc/cni/net.d/10-calico.conflist /etc/cni/net.d/calico-kubeconfig /etc/cni/net.d/*-cilium.conf* \
   /opt/cni/bin/flannel /opt/cni/bin/calico* /opt/cni/bin/cilium-cni \
   /etc/systemd/system/kubelet.service /etc/systemd/system/kubelet.service.d/20-tsplay.conf /etc/systemd/system/tsplay-pod-routes.service \
-  /etc/modules-load.d/tsplay-kubeadm.conf /etc/sysctl.d/90-tsplay-kubeadm.conf /etc/NetworkManager/conf.d/tsplay-kubeadm.conf \
+  /etc/modules-load.d/tsplay-kubeadm.conf /etc/sysctl.d/90-tsplay-kubeadm.conf /etc/sysctl.d/00-tsplay-inotify.conf /etc/NetworkManager/conf.d/tsplay-kubeadm.conf \
   /etc/crio/crio.conf.d/99-tsplay-kubeadm.conf /etc/systemd/system/*.service.d/tsplay-proxy.conf
 for file in /etc/containerd/certs.d/*/hosts.toml; do
   grep -qsx '# Written by tsplay.' "$file" || continue

@@ -55,6 +55,9 @@ for pair; do
   done
   [ "$current" = "${pair#*=}" ] || echo "sysctl ${pair%%=*} $current"
 done
+# In an unprivileged container, the limit belongs to the outer host.
+limit=/proc/sys/fs/inotify/max_user_instances
+[ ! -w $limit ] || echo "inotify $(cat $limit)"
 # Identify the role's files by their first line. A file without that header belongs to the user.
 for file in $files; do
   first_line=

@@ -22,6 +22,8 @@ function readProbe(result: TaskResult | undefined) {
     ),
     /** The accept_ra settings of interfaces whose router advertisements the kernel handles. */
     advertised: names('advertised'),
+    /** The limit of inotify instances, or null if the host cannot change it. */
+    inotify: names('inotify').map(Number)[0] ?? null,
     own_files: names('ours'),
     has_network_manager: units.includes('NetworkManager'),
     cloud_units: units.filter((unit) => unit.startsWith('nm-cloud-setup')),

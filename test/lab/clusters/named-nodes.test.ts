@@ -39,6 +39,13 @@ beforeAll(async () => {
   await freshHosts()
   expect(failures(await run('cluster'))).toBe('')
   await Promise.all(machines.map((name) => k3s.sh(name, 'touch /run/same-boot')))
+  const pod = {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name: 'web' },
+    spec: { nodeName: 'agent-1', containers: [{ name: 'web', image: 'web' }] },
+  }
+  await k3s.sh('server-1', `echo '${JSON.stringify(pod)}' | k3s kubectl apply -f -`)
   for (const name of servers)
     k3s.setFaults(name, { faults: { drain: { mode: 'fail', message: 'a pod stays' } } })
 })
@@ -47,7 +54,8 @@ afterAll(freshHosts)
 it.each([
   ['patch agent-1 agent-7', 'is called agent-7'],
   ['reboot agent-1 agent-2 --limit server,host-agent-1', '--limit excludes host-agent-2'],
-  ['reboot agent-1 --drain', 'a pod stays'],
+  ['reboot agent-1 --drain', 'could not drain node agent-1'],
+  ['remove-node agent-1', 'a pod stays'],
   ['remove-node server-1 server-2 host-server-3', 'are the last servers'],
 ])('tsplay %s changes no node', async (line, cause) => {
   expect(failures(await run(line))).toContain(cause)

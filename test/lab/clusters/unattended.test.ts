@@ -1,4 +1,5 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { execFileSync } from 'node:child_process'
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { startMirror } from '../../support/mirror.js'
@@ -30,7 +31,21 @@ async function succeed(line: string, settings: object = {}): Promise<string> {
   return result.output
 }
 
-beforeAll(freshHosts)
+const limitFile = '/proc/sys/fs/inotify/max_user_instances'
+const limitOf = async (host: string) =>
+  (await k3s.sh(host, `cat ${limitFile}; grep -rh 'inotify.* = ' /etc/sysctl.d`)).text
+
+beforeAll(async () => {
+  await freshHosts()
+  // The hosts share the kernel's limit, so each gets a file in its place.
+  for (const [host, limit] of [
+    ['server-1', 128],
+    ['agent-1', 20_000],
+  ] as const)
+    expect((await k3s.sh(host, `echo ${limit} >/run/limit; mount --bind /run/limit ${limitFile}`)).code).toBe(
+      0,
+    )
+})
 afterAll(async () => {
   mirror.close()
   rmSync(project, { recursive: true })
@@ -38,7 +53,11 @@ afterAll(async () => {
 })
 
 describe('while the channel server is down', () => {
-  const channel = { k3s_version: undefined, k3s_channel: 'stable', k3s_channel_url: `${mirror.url}/channels.json` }
+  const channel = {
+    k3s_version: undefined,
+    k3s_channel: 'stable',
+    k3s_channel_url: `${mirror.url}/channels.json`,
+  }
 
   it('no cluster is created', async () => {
     expect(failures(await run('apply --yes', channel))).toContain('404')
@@ -56,5 +75,102 @@ describe('while the channel server is down', () => {
 })
 
 it('tsplay backup copies the database of the running stand-in', async () => {
-  expect(await succeed(`backup --backup-dir ${project}/backups`)).toContain('Copy the database while k3s runs')
+  expect(await succeed(`backup --backup-dir ${project}/backups`)).toContain(
+    'Copy the database while k3s runs',
+  )
+})
+
+it('only a new node with a low limit gets more inotify instances', async () => {
+  expect([await limitOf('server-1'), await limitOf('agent-1')]).toEqual([
+    '8192\nfs.inotify.max_user_instances = 8192\n',
+    '20000\n',
+  ])
+  await k3s.sh('agent-1', 'echo 128 >/run/limit')
+  const output = await succeed('plan --fail-on-change')
+  expect(output).not.toContain('the first on')
+})
+
+it('the plan warns of a certificate and a CA that expire soon, despite a damaged file', async () => {
+  const pem = execFileSync(
+    'openssl',
+    'req -x509 -newkey ed25519 -nodes -keyout /dev/null -subj /CN=a -days 9'.split(' '),
+    { encoding: 'utf8', stdio: 'pipe' },
+  )
+  const data = '/var/lib/rancher/k3s'
+  k3s.write('agent-1', `${data}/agent/short.crt`, pem)
+  k3s.write('agent-1', `${data}/agent/damaged.crt`, pem.replace(/\n.*/, ''))
+  k3s.write('server-1', `${data}/server/tls/short-ca.crt`, pem)
+  const output = await succeed('plan --fail-on-change')
+  expect(output).toMatch(
+    /"Warnings".*certificates on agent-1 expire soon.*rotate.*CAs on server-1 expire soon/,
+  )
+  await k3s.sh('agent-1', `rm ${data}/agent/short.crt ${data}/agent/damaged.crt`)
+})
+
+it('a kubeconfig keeps the address of --server', async () => {
+  const file = `${project}/kubeconfig`
+  await succeed(`kubeconfig --kubeconfig ${file} --server https://127.0.0.1:16443`)
+  await succeed(`kubeconfig --kubeconfig ${file}`)
+  expect(readFileSync(file, 'utf8')).toMatch(
+    /server: "?https:\/\/127.0.0.1:16443"?\s+tls-server-name: kubernetes/,
+  )
+})
+
+describe('cluster_backup_command', () => {
+  const key = `hunter2 '$(id)' "x"`
+  const settings = {
+    cluster_backup_interval: '7d',
+    cluster_backup_retention: 0,
+    cluster_backup_command:
+      'echo "$KEY"\n[ ! -e /run/slow ] || sleep 600\ncp -r "$1" -t /srv/store\nprintf %s "$KEY" >~/key',
+    cluster_backup_credentials: { KEY: key },
+    cluster_backup_command_timeout: 5,
+  }
+  const sh = async (script: string) => (await k3s.sh('server-1', script)).text
+  const backUp = () =>
+    sh('systemctl start tsplay-backup; ls /var/lib/rancher/k3s/server/tsplay | grep -c scheduled')
+
+  it('is refused with etcd', async () => {
+    const refused = await run('plan', { ...settings, server_config_yaml: { 'cluster-init': true } })
+    expect(failures(refused)).toContain('etcd-s3')
+  })
+
+  it('keeps its credentials from the output, the journal and other users', async () => {
+    await k3s.kubectl('server-1', 'label node agent-1 saved=before-the-loss')
+    expect(await succeed('apply --yes --diff -vvv', settings)).not.toContain('hunter2')
+    expect(await backUp()).toBe('1\n')
+    expect(await sh('journalctl -u tsplay-backup; systemctl show tsplay-backup')).not.toContain('hunter2')
+    expect((await lab.exec('server-1', 'grep -rsl hunter2 /etc')).stdout).toBe('')
+  })
+
+  it('keeps the backup after a failure or its time limit, and the status reports both', async () => {
+    expect(await succeed('status', settings)).toContain('cluster_backup_command ended with exit code 1')
+    await sh('touch /run/slow')
+    expect(await backUp()).toBe('2\n')
+    expect(await run('status --strict', settings)).toMatchObject({
+      code: 2,
+      output: expect.stringContaining('took more than 5 s'),
+    })
+    await sh('rm /run/slow; mkdir /srv/store')
+    expect([await backUp(), await sh('cat /root/key')]).toEqual(['3\n', key])
+    await succeed('status --strict', settings)
+  })
+
+  it('leaves no credentials once it is removed', async () => {
+    await succeed('apply --yes', { cluster_backup_interval: '7d' })
+    expect(await sh('grep -rl hunter2 /etc /srv/store')).toBe('')
+  })
+
+  it('gives a copy that restores the cluster on new machines', async () => {
+    cpSync(`${lab.hosts.find(({ name }) => name === 'server-1')!.root}/srv/store`, `${project}/store`, {
+      recursive: true,
+    })
+    await freshHosts()
+    await succeed('cluster --yes')
+    const output = await succeed(
+      `restore ${project}/store/${readdirSync(`${project}/store`)[0]} --confirm tsplay-lab`,
+    )
+    expect(output).not.toContain('no settings to compare')
+    expect(await k3s.kubectl('server-1', 'get nodes -l saved=before-the-loss')).toMatch(/agent-1 +Ready/)
+  })
 })

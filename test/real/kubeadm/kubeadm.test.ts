@@ -73,7 +73,7 @@ const scenarios: Readonly<Record<string, Outline>> = {
   absent: { servers: 1, steps: 'create cutAgent withoutAgent catchUp' },
   dns: { servers: 1, steps: 'create dns upgrade dnsKept' },
   'removed-api': { servers: 1, steps: 'create removedApi' },
-  schedule: { servers: 1, steps: 'create schedule' },
+  schedule: { servers: 1, steps: 'create schedule tunnel expiringCertificate forcedReboot copiedBackup' },
   'external-ca': {
     servers: 1,
     steps: 'keyless again person keylessRenew backup restore keylessGrow noKeys upgrade reset',

@@ -19,6 +19,7 @@ import { faults } from './faults.js'
 import { reinstalled, renamed, volumes } from './in-use.js'
 import { groups, person } from './person.js'
 import { badFlags } from './rollback.js'
+import { copiedBackup, expiringCertificate, forcedReboot, tunnel } from './unattended.js'
 import { zones } from './zones.js'
 
 /** The steps shared by the k3s and kubeadm tests. */
@@ -27,6 +28,10 @@ export const sharedSteps = {
   chain,
   person,
   groups,
+  tunnel,
+  expiringCertificate,
+  forcedReboot,
+  copiedBackup,
   faults,
   dns,
   dnsKept,

@@ -3,7 +3,7 @@
 # Prints the host changes to revert: files with fixed names, and the settings whose original values are in the record.
 settings() {
   if should_keep host; then return; fi
-  deletable "$root"/etc/modules-load.d/tsplay-k3s.conf "$root"/etc/sysctl.d/90-tsplay-k3s.conf \
+  deletable "$root"/etc/modules-load.d/tsplay-k3s.conf "$root"/etc/sysctl.d/90-tsplay-k3s.conf "$root"/etc/sysctl.d/00-tsplay-inotify.conf \
     "$root"/etc/NetworkManager/conf.d/tsplay-k3s.conf "$root"/etc/crio/crio.conf.d/99-tsplay-k3s.conf
   while read -r kind name value; do
     case $kind in

@@ -45,6 +45,20 @@ describe('addCluster', () => {
     })
   })
 
+  it("keeps the user's own address for a moved or rebuilt cluster, until it is undone", () => {
+    const via = 'https://127.0.0.1:16443'
+    const tunnelled = add(withProd, { via }).kubeconfig
+    const own = { name: 'shop', cluster: { server: via, 'tls-server-name': 'kubernetes' } }
+    for (const more of [{}, { server: ofTest.server }, { admin: test.admin }])
+      expect(add(tunnelled, more).kubeconfig.clusters).toMatchObject([own])
+    expect(add(tunnelled).kubeconfig).toEqual(tunnelled)
+    expect(add(tunnelled, ofTest).kubeconfig.clusters).toMatchObject([
+      own,
+      { cluster: { server: ofTest.server } },
+    ])
+    expect(add(tunnelled, { via: 'default' }).kubeconfig).toEqual(withProd)
+  })
+
   it('takes only the inline CA, certificate and key from the server', () => {
     const { cluster } = prod.admin.clusters[0]!
     const { user } = prod.admin.users[0]!

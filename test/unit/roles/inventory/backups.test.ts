@@ -45,6 +45,19 @@ it.each([
 })
 
 it.each([
+  [[], '5 error: .*needs an interval'],
+  [
+    ['cluster_backup_interval: 6h', 'cluster_backup_credentials: { "A;B": hunter2 }'],
+    '7 error: .*names of environment',
+  ],
+  [['cluster_backup_interval: 6h', 'cluster_backup_command_timeout: 0'], '7 error: .*more than 0'],
+])('refuses a command for the backups with %j', (lines, expected) => {
+  expect(
+    findings(cluster('cluster_backup_command: restic backup "$1"', ...lines, 'distribution: kubeadm')),
+  ).toEqual([expect.stringMatching(expected)])
+})
+
+it.each([
   ['a recent backup', { newest: 9000 }, null],
   ['a timer that has just started', { since: 9000 }, null],
   ['an old backup', { newest: 2000 }, expect.stringContaining('overdue')],

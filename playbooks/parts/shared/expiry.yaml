@@ -1,0 +1,10 @@
+# yaml-language-server: $schema=../../.schemas/playbook.schema.json
+- part: Adds a warning to the plan if certificates expire soon.
+
+- name: Check the certificates
+  hosts: "<%= ansible_check_mode ? kube_hosts : [] %>"
+  become: true
+  gather_facts: false
+  roles: [kube_distribution]
+  tasks:
+    - include_role: { name: kube_expiry }
