@@ -21,7 +21,7 @@ const newBatch = (hosts: readonly string[]) => ({
   /** The subjects of each action. */
   actions: new Map<string, Set<string>>(),
   hasRun: false,
-  hasChanged: false,
+  changed: new Set<string>(),
   hasFailed: false,
 })
 
@@ -39,9 +39,16 @@ export function createProgress(
   let started = performance.now()
   let task = { name: '', started: 0, pending: new Set<string>() }
 
+  const proofOf = (subject: string): 'name' | 'change' | undefined => {
+    // A failure belongs to the step, even before the step has begun.
+    if (batch.hasFailed || [...batch.actions.values()].some((subjects) => subjects.has(subject)))
+      return 'name'
+    return batch.changed.has(subject) ? 'change' : undefined
+  }
+
   const turns = (): PlannedStep['turns'] =>
     [[play.phase, batch.hosts] as const, ...batch.actions].flatMap(([phase, subjects]) =>
-      [...subjects].map((subject) => ({ phase, subject })),
+      [...subjects].map((subject) => ({ phase, subject, proof: proofOf(subject) })),
     )
 
   const batchName = (): string =>
@@ -49,8 +56,8 @@ export function createProgress(
     `${play.name}${play.isRolling ? ` (${hostList(batch.hosts)})` : ''}`
 
   const report = (): void => {
-    const { actions, hasChanged, hasFailed } = batch
-    const names = checklist?.tick(turns()) ?? (hasChanged || actions.size > 0 ? [batchName()] : [])
+    const { actions, changed, hasFailed } = batch
+    const names = checklist?.tick(turns()) ?? (changed.size + actions.size > 0 ? [batchName()] : [])
     for (const name of names)
       onFinished({ name: oneLine(name), hasFailed, duration: seconds(performance.now() - started) })
     // The time of a planned step includes its preparation.
@@ -65,7 +72,7 @@ export function createProgress(
   const record = (result: HostTaskResult): void => {
     task.pending.delete(result.host)
     batch.hasRun ||= result.status !== 'skipped'
-    batch.hasChanged ||= result.status === 'changed'
+    if (result.status === 'changed') batch.changed.add(result.host)
     if (!batch.hasFailed && isFailure(result) && !result.ignored && !result.rescued) {
       // The error and its remedy follow the step.
       batch.hasFailed = true

@@ -30,13 +30,15 @@ function stepsOf({ steps, distribution }: OutlineSource, nameOf: NameOf): Outlin
     const { action, note, steps: merged } = series
     // A removal, and its drain, have the names of nodes already.
     const nodes = merged[0]!.phase === 'leave' ? series.nodes : series.nodes.map(nameOf)
+    // A node whose restart is no longer needed may still get new files.
+    const proof = action === 'restart' ? ('name' as const) : ('change' as const)
     return {
       text:
         action === 'wipe'
           ? `uninstall ${distribution} on ${nodeList(nodes, true)}${note ? ` (${note})` : ''}`
           : seriesText({ ...series, nodes }),
       turns: merged.flatMap((step) =>
-        step.nodes.map((subject) => ({ phase: step.phase ?? action, subject })),
+        step.nodes.map((subject) => ({ phase: step.phase ?? action, subject, proof })),
       ),
     }
   })

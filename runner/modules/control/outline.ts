@@ -54,6 +54,12 @@ const cover = z.strictObject({
 const turn = z.strictObject({
   phase: text.describe('`tsplay_phase` of a play, or the action of `tsplay_step`.'),
   subject: text.describe('A host of that play, or a subject of that action.'),
+  proof: z
+    .enum(['name', 'change'])
+    .optional()
+    .describe(
+      '`name`: done only if `tsplay_step` names the host. `change`: also if a task changes the host.',
+    ),
 })
 
 const step = z.union([

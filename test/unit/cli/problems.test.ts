@@ -79,6 +79,20 @@ it('a command that fails on one host is repeated for all', async () => {
   expect(text).toMatch(/task:\s+apply\.yaml.*to continue from here: tsplay apply -i hosts --yes\n$/s)
 })
 
+it.each([
+  ['name', '{ set_fact: { tsplay_step: [restart, a] } }', '✔ 1. restart both: 1 of 2'],
+  ['name', "{ command: 'true' }", undefined],
+  ['change', "{ command: 'true' }", '✔ 1. restart both'],
+  ['change', "{ command: 'true', changed_when: false }", undefined],
+])('a step that needs a %s is ticked after %s as %s', async (proof, task, tick) => {
+  const turns = ['a', 'b'].map((host) => `{ phase: nodes, subject: ${host}, proof: ${proof} }`)
+  const text = await apply([
+    `tasks: [{ set_summary: { title: Plan, lines: [], outline: { steps: [{ text: restart both, turns: [${turns}] }] } } }]`,
+    `vars: { tsplay_phase: nodes }, tasks: [${task}]`,
+  ])
+  expect([/✔.*/.exec(text)?.[0], text]).toEqual([tick, expect.stringContaining('Done')])
+})
+
 it('the run ticks the steps of its plan, and marks the one that fails before its error', async () => {
   const step = (phase: string) =>
     `{ text: ${phase} both, turns: [{ phase: ${phase}, subject: a }, { phase: ${phase}, subject: b }] }`
