@@ -1,6 +1,7 @@
 import type { Variables as Shared } from 'tsplay/roles/kube_cluster/interface.js'
 import type { ResultOf } from 'tsplay/roles/kube_cluster/lib/result.js'
 import type { Hosts, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { kubeadmAddonPlan } from './functions/addons.js'
 import type { Found } from './lib/found.js'
 import type { PlannedHost } from './lib/plan.js'
 import type { RegistrySettings } from './lib/registries.js'
@@ -28,6 +29,9 @@ export interface Inputs {
 }
 
 export interface Results {
+  /** Both are set only before an upgrade or a change of the cluster's settings. */
+  kubeadm_addon_inputs: Parameters<typeof kubeadmAddonPlan>[2]
+  kubeadm_addon_plan: ReturnType<typeof kubeadmAddonPlan>
   kubeadm_plan: ResultOf<typeof kubeadmPlan>
 }
 

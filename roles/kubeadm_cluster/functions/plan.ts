@@ -88,20 +88,3 @@ export const kubeadmWithRuntimes = pure(
     return phases.map((phase) => (phase.name === 'kubeadm-runtime' ? { ...phase, changes } : phase))
   },
 )
-
-const addons = [
-  { key: 'proxy', listed: 'daemonset.apps/kube-proxy', name: 'DaemonSet kube-system/kube-proxy' },
-  { key: 'dns', listed: 'deployment.apps/coredns', name: 'Deployment kube-system/coredns' },
-] as const
-
-/** Returns the arguments of kube_plan_extras for the addons of kubeadm that are enabled, and not among those found. */
-export const kubeadmMissingAddons = pure(({ cluster }: NodeSettings, found: readonly string[]) => {
-  const missing = addons.filter(({ key, listed }) => !cluster[key]?.disabled && !found.includes(listed))
-  return {
-    apply: missing.map(({ name }) => name),
-    warnings: missing.map(
-      ({ key, name }) =>
-        `kubeadm installs the deleted ${name} again, unless kubeadm_cluster_config has ${key}.disabled: true`,
-    ),
-  }
-})

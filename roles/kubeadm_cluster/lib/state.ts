@@ -59,5 +59,7 @@ export function wantedState(node: NodeSettings): NodeState {
     mounted: digest(files, cluster.apiServer.certSANs),
     cluster: digest(cluster, proxy, patchesOf(addonTargets)),
     proxy: digest(proxy),
+    dns_addon: digest(cluster.dns, cluster.imageRepository, patchesOf(/^corednsdeployment$/)),
+    proxy_addon: digest(cluster.proxy, cluster.imageRepository, proxy, patchesOf(/^kubeproxydaemonset$/)),
   }
 }

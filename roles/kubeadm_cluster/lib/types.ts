@@ -27,6 +27,9 @@ export interface NodeState {
   readonly mounted: string
   readonly cluster: string
   readonly proxy: string
+  /** Hashes of the inputs of kubeadm's addons. 0.7.0 and earlier do not record them. */
+  readonly dns_addon: string
+  readonly proxy_addon: string
 }
 
 export interface KubeadmFacts extends Installed {

@@ -18,7 +18,7 @@
   run_once: true
   register: kubeadm_plan
 
-- include_tasks: missing-addons.yaml
+- include_tasks: addons.yaml
   when: kubeadm_plan.answer !== null && kubeadm_plan.upload.length + kubeadm_plan.upgrade.length > 0
 
 - include_role: { name: kube_plan, tasks_from: decide }

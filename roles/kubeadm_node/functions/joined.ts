@@ -18,7 +18,15 @@ export const kubeadmJoinedState = pure(
     const server = input.hostvars[plan.api_host]!
     const uploaded = server.kube_own_facts?.kubeadm && server.kubeadm_state.cluster
     const isCurrent = plan.init.length + plan.upload.length > 0 || uploaded === wanted.cluster
-    const unknown = { control_plane: null, etcd: null, mounted: null, cluster: null, proxy: null }
+    const unknown = {
+      control_plane: null,
+      etcd: null,
+      mounted: null,
+      cluster: null,
+      proxy: null,
+      dns_addon: null,
+      proxy_addon: null,
+    }
     return { ...wanted, begun: null, ...(isCurrent && wanted.role === 'server' ? {} : unknown) }
   },
 )

@@ -12,6 +12,14 @@
 - include_tasks: plan-settings.yaml
   when: ansible_check_mode && facts.kubeadm.state.joined !== undefined
 
+# On a server of 0.7.0 or earlier, only the files that are replaced next tell these inputs.
+- name: Record the inputs of the addons
+  kubeadm_step: { after: <%= vars.kubeadm_addon_inputs.applied %>, installation: <%= kubeadm_installation %> }
+  changed_when: false
+  when:
+    - "!ansible_check_mode && vars.kubeadm_addon_inputs !== undefined"
+    - facts.kubeadm.state.cluster !== undefined && facts.kubeadm.state.dns_addon === undefined
+
 - name: Create the configuration directories
   file: { path: <%= item %>, state: directory, mode: '0700' }
   loop: [/etc/kubernetes/tsplay/patches, /etc/kubernetes/tsplay/kubelet]

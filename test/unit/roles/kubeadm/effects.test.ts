@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process'
 import { expect, it } from 'vitest'
-import { kubeadmIsStarting, kubeadmMissingAddons } from '../../../../roles/kubeadm_cluster/functions/plan.js'
+import { kubeadmIsStarting } from '../../../../roles/kubeadm_cluster/functions/plan.js'
 import { kubeletAdvice } from '../../../../roles/kubeadm_cluster/lib/kubelet-advice.js'
 import { manifestConflicts, otherManifestsScript } from '../../../../roles/kubeadm_cluster/lib/static-pods.js'
 import { kubeadmHostCheck } from '../../../../roles/kubeadm_distribution/functions/check.js'
@@ -75,16 +75,6 @@ it.each([
   [{ kubelet: { serverTLSBootstrap: true } }, { has_serving_certificate: true }, /^$/],
 ])('advises on %j for a kubelet with %j', (changes, facts, advice) => {
   expect(kubeletAdvice(settings('a1', changes), fresh('a1', facts).facts) ?? '').toMatch(advice)
-})
-
-it('plans a deleted addon of kubeadm, unless it is disabled', () => {
-  const node = settings('s1')
-  expect(kubeadmMissingAddons(node, ['deployment.apps/coredns'])).toEqual({
-    apply: ['DaemonSet kube-system/kube-proxy'],
-    warnings: [expect.stringContaining('proxy.disabled')],
-  })
-  const cluster = { ...node.cluster, proxy: { disabled: true } }
-  expect(kubeadmMissingAddons({ ...node, cluster }, []).apply).toEqual(['Deployment kube-system/coredns'])
 })
 
 it.each([
