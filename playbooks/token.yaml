@@ -37,6 +37,13 @@
   any_errors_fatal: true
   roles: [k3s_token]
 
+- name: Write the new token on every node
+  hosts: <%= k3s_hosts %>
+  become: true
+  tasks:
+    - import_role: { name: k3s_token, tasks_from: distribute }
+      when: facts.k3s.role !== null
+
 - name: Restart the nodes with the new token
   vars: { kube_phase: token }
   hosts: <%= kube_phase_hosts %>

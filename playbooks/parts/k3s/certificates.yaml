@@ -34,6 +34,13 @@
   tasks:
     - import_role: { name: k3s_certificates, tasks_from: first-ca }
 
+- name: Write the hash of the new CA on the other nodes
+  vars: { kube_phase: ca }
+  hosts: "<%= ansible_check_mode ? [] : kube_phase_hosts %>"
+  become: true
+  tasks:
+    - import_role: { name: k3s_certificates, tasks_from: distribute-ca }
+
 - name: Install the new CAs and keys on the other nodes
   vars: { kube_phase: ca }
   hosts: <%= kube_phase_hosts %>
@@ -49,7 +56,7 @@
   any_errors_fatal: true
   tasks:
     - import_role: { name: k3s_certificates, tasks_from: finish-ca }
-      when: k3s_ca_requested
+      when: k3s_ca_requested && kube_no_host_failed
 
 - name: Rotate the certificates
   vars: { kube_phase: k3s-certificates }

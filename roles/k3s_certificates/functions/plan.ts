@@ -1,10 +1,13 @@
 import { pure } from 'tsplay'
+import { healthyFirst } from 'tsplay/roles/k3s_power/lib/order.js'
 import { certificateExpiry } from 'tsplay/roles/kube_cluster/lib/certificates.js'
 import type { Hosts, HostVars, TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { Change, Phase } from 'tsplay/roles/kube_state/lib/request.js'
 import type { Spec } from 'tsplay/roles/kube_state/lib/spec.js'
 
 const restart = { action: 'restart', stops: 'service' } as const
+
+export const k3sHealthyFirst = pure(healthyFirst)
 
 interface RotationVars {
   k3s_rotation_stat: { stat: { exists: boolean } }

@@ -1,8 +1,6 @@
 - import_tasks: compare-ca.yaml
 
-- name: Restart k3s with the new CAs
-  include_role: { name: k3s_power, tasks_from: restarted.yaml }
-  when: k3s_ca_differs
+- import_tasks: load-ca.yaml
 
 - import_tasks: compare-ca.yaml
 

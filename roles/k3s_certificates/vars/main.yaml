@@ -2,6 +2,8 @@ k3s_certificate_nodes: <%= k3sCertificateNodes({ k3s_nodes, hostvars }) %>
 k3s_rotates: <%= toBool(vars.rotate ?? false) %>
 k3s_ca_requested: <%= ca_dir !== null || service_account_key %>
 k3s_rotation_file: <%= k3s_config_dir %>/.tsplay-rotated
+# Exists until the node has restarted with the new CAs, and is Ready.
+k3s_ca_pending_file: <%= k3s_config_dir %>/.tsplay-ca-pending
 
 k3s_ca_dir: <%= kubeOptionPath(ca_dir ?? '.', vars.inventory_dir) %>
 k3s_ca_given: <%= k3sGivenAuthorities(k3s_ca_dir, hostvars[k3s_servers[0]].k3s_ca_files?.files ?? [], kube_is_server) %>

@@ -1,5 +1,6 @@
 import { pure } from 'tsplay'
 import { commandText } from 'tsplay/kit'
+import { healthyFirst } from 'tsplay/roles/k3s_power/lib/order.js'
 import type { Hosts, HostVars, LoopResult, TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { Change, Request } from 'tsplay/roles/kube_state/lib/request.js'
 import type { State } from 'tsplay/roles/kube_state/lib/state.js'
@@ -81,6 +82,6 @@ export const k3sTokenRequest = pure(
       const condition = role === 'agent' || given ? 'if it has the old token' : undefined
       return role ? [{ host, action: 'restart', stops: 'service', condition, warning }] : []
     })
-    return { batch, phases: [{ name: 'token', changes }] }
+    return { batch, phases: healthyFirst(state, { name: 'token', changes }) }
   },
 )

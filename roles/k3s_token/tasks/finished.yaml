@@ -12,23 +12,7 @@
         quiet: true
 
 # A failure here keeps the state files, so that the next run does not rotate again.
-- name: Keep the new token
-  vars: { tsplay_topic: notable }
-  delegate_to: localhost
-  become: false
-  run_once: true
-  when: save_token !== null
-  block:
-    - name: Create the directory of the token file
-      file: { path: <%= dirname(kubeControllerPath(save_token)) %>, state: directory }
-      register: k3s_token_directory
-
-    - name: Save the new token on the controller
-      copy: { content: "<%= k3s_token_new + '\\n' %>", dest: <%= kubeControllerPath(save_token) %>, mode: '0600' }
-      no_log: true
-
-    - name: Keep the token out of git
-      kube_ignore_keys: { path: <%= kubeControllerPath(save_token) %>, layout: "<%= k3s_token_directory.changed ? 'new' : omit %>" }
+- import_tasks: save.yaml
 
 - name: Remove the state files of the token change
   file: { path: <%= item %>, state: absent }

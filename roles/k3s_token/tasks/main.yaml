@@ -26,4 +26,6 @@
   loop_control: { label: <%= item.path %> }
   no_log: true
   diff: false
+  # The token has changed, so the other nodes must get it.
+  any_errors_fatal: false
   when: k3s_token_needs_rotation

@@ -1,42 +1,23 @@
-- name: Save the old token for earlier snapshots
-  copy:
-    content: <%= hostvars[k3s_token_server].k3s_token_before.text %>
-    dest: <%= k3s_server_data_dir %>/server/token-until-<%= k3s_token_retired_at %>
-    mode: '0600'
-    force: false
-  no_log: true
-  when: kube_is_server
-
-- name: Find the files that hold the old token
-  script:
-    cmd: replace.sh look <%= k3s_unit %> <%= quote(systemd_dir) %> <%= quote(k3s_data_dir) %>
-    stdin: "<%= k3s_token_old + '\\n' + k3s_token_new %>"
-  check_mode: false
-  changed_when: false
-  register: k3s_token_locations
-
-# k3s reads its passwords only at startup, so even the server that wrote the new token may need a restart.
-- import_tasks: try.yaml
-  when: kube_is_server && k3s_token_locations.stdout === ''
-
-- name: Record that k3s must restart
-  copy: { content: '', dest: <%= k3s_token_pending_file %>, mode: '0600' }
-  when: k3s_token_locations.stdout !== '' || (kube_is_server && k3s_rotation_problem !== null)
-
-- name: Replace the token
-  script:
-    cmd: replace.sh write <%= k3s_unit %> <%= quote(systemd_dir) %> <%= quote(k3s_data_dir) %>
-    stdin: "<%= k3s_token_old + '\\n' + k3s_token_new %>"
-  no_log: true
-  when: k3s_token_locations.stdout !== ''
+- import_tasks: write.yaml
 
 - name: Check whether k3s must restart
   stat: { path: <%= k3s_token_pending_file %> }
   register: k3s_token_pending
 
+# k3s reads its passwords only at startup, so even the server that wrote the new token may need a restart.
+- name: Check whether the server has loaded the new token
+  when: kube_is_server && !k3s_token_is_pending
+  block:
+    - import_tasks: try.yaml
+
+    - name: Record that the server must restart
+      copy: { content: '', dest: <%= k3s_token_pending_file %>, mode: '0600' }
+      when: k3s_rotation_problem !== null
+      register: k3s_token_unloaded
+
 - name: Restart k3s with the new token
   include_role: { name: k3s_power, tasks_from: restarted.yaml }
-  when: k3s_token_pending.stat?.exists === true || (ansible_check_mode && k3s_token_locations.stdout !== '')
+  when: k3s_token_is_pending || (k3s_token_unloaded.changed && !ansible_check_mode)
 
 - name: Record that k3s has restarted
   file: { path: <%= k3s_token_pending_file %>, state: absent }

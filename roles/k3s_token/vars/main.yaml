@@ -8,6 +8,7 @@ k3s_token_old_source_file: >-
   <%= ansible_check_mode && !k3s_token_servers_with_old.includes(k3s_token_server) ? k3s_server_data_dir + '/server/token' : k3s_token_before_file %>
 # A marker on nodes whose files have the new token but whose k3s has not restarted yet.
 k3s_token_pending_file: <%= k3s_config_dir %>/.tsplay-token-pending
+k3s_token_is_pending: <%= vars.k3s_token_pending.stat?.exists === true || vars.k3s_token_locations.stdout !== '' %>
 
 # The server that rotates the token: the one used by an interrupted run, otherwise any that responds.
 k3s_token_server: <%= k3sTokenServer({ k3s_servers, hostvars, k3s_token_servers_with_old, k3s_token_servers_with_new, kube_answering }) %>
