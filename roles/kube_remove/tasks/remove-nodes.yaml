@@ -46,6 +46,13 @@
         kube_volumes_leaving: <%= kube_removal.leave.filter(node => !node.absent).map(node => node.name) %>
       when: "!ansible_check_mode"
 
+    # Another member may have failed since the plan. If one was down before, the plan has judged the rest.
+    - name: Check the quorum again
+      include_role: { name: kube_distribution, tasks_from: quorum }
+      when:
+        - kube_leaving_host_known && kube_leaving_node.etcd && !ansible_check_mode
+        - kube_removal.nodes.every(node => !node.etcd || (node.ready && node.voter && kube_state.hosts[node.host]?.running))
+
     # An agent is always stopped. A server that etcd still needs for its quorum gets `hold`, which only prevents a restart.
     - name: Stop the service on the hosts being removed
       script: "service.sh <%= kube_removal.stop_first || !kube_leaving_node.etcd ? 'stop' : 'hold' %> <%= kube_units.map(quote).join(' ') %>"
