@@ -8,7 +8,14 @@ mkdir -p -- "$staging_dir" || exit 1
 if [ -d "$file" ]; then cp -a -- "$file" "$staging_dir/db"; else tar -C "$staging_dir" -xf "$file"; fi || exit 1
 if [ -e "$data/server/db" ]; then
   # If an interrupted run has already moved the original data aside, do not overwrite it.
-  if [ -e "$data/server/db.$suffix" ]; then rm -rf -- "$data/server/db"; else mv -- "$data/server/db" "$data/server/db.$suffix" || exit 1; fi
+  if [ -e "$data/server/db.$suffix" ]; then
+    if [ -d "$data/server/db/snapshots" ] && [ ! -e "$data/server/db.$suffix/snapshots" ]; then
+      mv -- "$data/server/db/snapshots" "$data/server/db.$suffix/" || exit 1
+    fi
+    rm -rf -- "$data/server/db"
+  else
+    mv -- "$data/server/db" "$data/server/db.$suffix" || exit 1
+  fi
 fi
 mv -- "$staging_dir/db" "$data/server/db" && rmdir "$staging_dir" || exit 1
 # Keep old etcd snapshots in their original location, because a backup does not include them.
