@@ -110,12 +110,18 @@
   become: true
   gather_facts: false
   # Only the joining hosts have the plan of the joins.
-  vars: { kube_joined: <%= kube_joining %> }
+  vars: { kube_joined: <%= kube_joining %>, kube_checks: [ready, network] }
   tasks:
     - import_role: { name: kube_scale, tasks_from: labels }
 
+    - import_role: { name: kube_checks }
+
+    - import_role: { name: kube_checks, tasks_from: wait }
+
     - include_role: { name: kube_network_check }
       when: kube_checks_network
+
+    - import_role: { name: kube_checks, tasks_from: finish }
 
 - name: Show the result
   hosts: <%= kube_hosts %>

@@ -1,11 +1,13 @@
 import type { Phase, Request } from 'tsplay/roles/kube_state/lib/request.js'
 import type { Plan } from './lib/plan.js'
-import type { Extras, Summary } from './lib/summary.js'
+import type { Extras, Recorded, Summary } from './lib/summary.js'
 import type { Turn } from './lib/turns.js'
 
 export interface Params {
   kube_request?: Request
   kube_plan_stage?: 'check' | 'first' | 'prepared'
+  /** The steps of this host outside the phases. Default: none. */
+  kube_plan_steps?: readonly Recorded[]
   kube_joins: readonly Phase[]
 }
 

@@ -28,7 +28,7 @@ export const layers: readonly Layer[] = [
     name: 'Core',
     purpose: 'Settings, the survey, the plan and the rolling step.',
     roles:
-      /^kube_(address|backup|ca|cluster|distribution|inventory|modules|node|ownership|plan|rolling|skip|state|survey|volumes)$/,
+      /^kube_(address|backup|ca|checks|cluster|distribution|inventory|modules|node|ownership|plan|rolling|skip|state|survey|volumes)$/,
     uses: [],
   },
   {

@@ -58,7 +58,7 @@ export class Cluster {
   async configure(vars: Record<string, unknown> = {}): Promise<void> {
     rmSync(this.dir, { recursive: true, force: true })
     mkdirSync(this.dir, { mode: 0o700 })
-    if (['init', 'absent', 'backups'].includes(this.name) || keepsDefaults(this.name))
+    if (['init', 'absent', 'unfinished', 'backups'].includes(this.name) || keepsDefaults(this.name))
       await runOrThrow(process.execPath, [
         this.build.program,
         'init',

@@ -1,4 +1,5 @@
 import * as backups from './backups/steps.js'
+import { tokenWithBrokenAgent } from './broken-agent.js'
 import { checkCanaries, checkRelease, createCanaries } from './canaries.js'
 import type { Cluster } from './cluster.js'
 import * as daily from './daily.js'
@@ -14,6 +15,7 @@ import { applyWithoutAgent } from './shared/absent.js'
 import { apply, createByApply } from './shared/apply.js'
 import { randomOperations } from './shared/random/random.js'
 import { sharedSteps } from './shared/steps.js'
+import { createWithBlockedPods, missingReplica } from './shared/unfinished.js'
 import { keepsDefaults } from './topologies.js'
 
 export const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
@@ -28,6 +30,12 @@ export const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>
   bundleAndReset,
   createWithRustTools,
   offline,
+  missingReplica,
+  tokenWithBrokenAgent,
+  async blockedPods(cluster) {
+    await createWithBlockedPods(cluster)
+    await createCanaries(cluster)
+  },
   async applyCreate(cluster) {
     await createByApply(cluster)
     await createCanaries(cluster)

@@ -27,7 +27,7 @@ const standardLayout = (servers: string[], pool = 'agent') => ({
 export const databaseHost = 'server-3'
 
 /**
- * The test matrix. `init`, `absent`, `backups`, `defaults` and `sudo-rs` use the inventory written by `tsplay init`; `apply`, `broken` and `random` use that of `ha`; the others use the files in inventories/.
+ * The test matrix. `init`, `absent`, `unfinished`, `backups`, `defaults` and `sudo-rs` use the inventory written by `tsplay init`; `apply`, `broken` and `random` use that of `ha`; the others use the files in inventories/.
  * Each step is listed only for the topologies that affect its behaviour.
  */
 export const topologies = {
@@ -116,6 +116,11 @@ export const topologies = {
     ...standardLayout(['server-1']),
     datastore: 'sqlite',
     steps: ['create', 'cutAgent', 'withoutAgent', 'catchUp'],
+  },
+  unfinished: {
+    ...standardLayout(['server-1']),
+    datastore: 'sqlite',
+    steps: ['blockedPods', 'missingReplica', 'tokenWithBrokenAgent'],
   },
   split: {
     groups: { keepers: threeServers, front: ['agent-1'], zone_a: ['agent-2'] },

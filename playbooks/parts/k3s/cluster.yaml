@@ -66,10 +66,14 @@
   become: true
   roles: [k3s_cluster]
   vars:
+    kube_checks: [ready, network]
+    kube_awaited_plugin: true
     k3s_checks_network_early: <%= k3sChecksNetworkEarly(kubeCreatesCluster(kube_plan), k3s_server_settings, kubeRestrictedHosts(ansible_play_hosts_all, hostvars)) %>
   tasks:
     - import_role: { name: kube_node }
       vars: { kube_nodes_are_current: <%= !kubeHasSteps(kube_plan) %> }
+
+    - import_role: { name: kube_checks }
 
     - include_role: { name: kube_traefik, tasks_from: hand-over }
       when: inventory_hostname === k3s_manifest_host && !ansible_check_mode
@@ -90,8 +94,12 @@
     - include_role: { name: kube_skip, tasks_from: unmark }
       when: kube_known_node?.labels?.['tsplay.dev/skipped'] !== undefined
 
+    - import_role: { name: kube_checks, tasks_from: wait }
+
     - include_role: { name: kube_network_check }
       when: kube_checks_network && !k3s_checks_network_early
+
+    - import_role: { name: kube_checks, tasks_from: finish }
 
     - include_role: { name: kube_plan, tasks_from: access }
       when: k3s_is_first_server && facts.k3s.role === null && !ansible_check_mode

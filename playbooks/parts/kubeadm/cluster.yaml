@@ -20,7 +20,10 @@
   become: true
   gather_facts: false
   roles: [kube_distribution]
+  vars: { kube_checks: [ready, dns, network], kube_awaited_plugin: true }
   tasks:
+    - import_role: { name: kube_checks }
+
     - include_role: { name: kubeadm_addons }
       vars: { kube_nodes_are_current: <%= !kubeHasSteps(kube_plan) %> }
 
@@ -32,8 +35,12 @@
     - include_role: { name: kube_skip, tasks_from: unmark }
       when: kube_known_node?.labels?.['tsplay.dev/skipped'] !== undefined
 
+    - import_role: { name: kube_checks, tasks_from: wait }
+
     - include_role: { name: kube_network_check }
       when: kube_checks_network
+
+    - import_role: { name: kube_checks, tasks_from: finish }
 
     - include_role: { name: kube_plan, tasks_from: access }
       when: kubeadm_plan.init.includes(inventory_hostname) && !ansible_check_mode

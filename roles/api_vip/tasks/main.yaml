@@ -49,7 +49,9 @@
   systemd: { name: <%= item.name %>, state: started, enabled: true, daemon_reload: <%= api_vip_units.changed %> }
   loop: <%= api_vip_services %>
   loop_control: { label: <%= item.name %> }
+  register: api_vip_started
 
+# If the services run and the address does not respond, the plan lists this wait.
 - name: Wait until the virtual IP is reachable
   wait_for: { host: <%= api_vip %>, port: <%= api_port %>, timeout: <%= api_vip_timeout %> }
-  when: "!ansible_check_mode"
+  when: "!ansible_check_mode || !(api_vip_units.changed || api_vip_started.changed)"

@@ -22,6 +22,12 @@
   include_tasks: restart.yaml
   when: k3s_due.start !== null
 
+# Also runs if an earlier run has started k3s, and then failed here.
+- name: Compare the cgroup drivers
+  include_role: { name: cgroup_driver, tasks_from: agree }
+  vars: { cgroup_asked_host: <%= kube_turn.wait.host %> }
+  when: k3s_is_node && kube_turn.wait !== null && k3s_drivers_may_differ && !ansible_check_mode
+
 # A crash loop starts the rollback early. kube_saves: the node has files for a rollback. kube_since: the time of its restart.
 - name: Check that k3s keeps running
   include_tasks: watch.yaml

@@ -26,7 +26,3 @@
       register: k3s_switched
 
 - import_tasks: start.yaml
-
-- include_role: { name: cgroup_driver, tasks_from: agree }
-  vars: { cgroup_asked_host: <%= kube_turn.wait.host %> }
-  when: k3s_is_node && kube_turn.wait !== null && k3s_drivers_may_differ && !ansible_check_mode

@@ -1,8 +1,10 @@
 import { pure } from 'tsplay'
 import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
-import { planDns } from '../lib/plan.js'
+import { isUnchecked, planDns } from '../lib/plan.js'
 
 export const kubeDnsPlan = pure(planDns)
+
+export const kubeDnsIsUnchecked = pure(isUnchecked)
 
 /** Whether the inventory lets CoreDNS follow the number of nodes. */
 export const kubeScalesDns = pure(

@@ -46,3 +46,7 @@ export function planDns(lines: readonly string[], nodesPerReplica: number): DnsP
   const surplus = stages.includes('settled') ? doubled.slice(0, free.length).map(({ name }) => name) : []
   return { replicas, surplus, stages }
 }
+
+/** Whether a run has begun to wait for the replicas, and has not seen them ready. */
+export const isUnchecked = (lines: readonly string[]): boolean =>
+  lines.some((line) => line.startsWith('deployment|') && Boolean(line.split('|')[3]))

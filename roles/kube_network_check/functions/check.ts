@@ -1,5 +1,6 @@
 import { pure } from 'tsplay'
 import type { Results } from 'tsplay/roles/firewall/interface.js'
+import { labelOf } from 'tsplay/roles/kube_checks/lib/checks.js'
 import { uncheckedLabel } from 'tsplay/roles/kube_cluster/lib/marks.js'
 import type { NodePorts } from 'tsplay/roles/kube_cluster/lib/ports.js'
 import type { Hosts, HostVars, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
@@ -8,6 +9,9 @@ import type { State } from 'tsplay/roles/kube_state/lib/state.js'
 import { checkedNodes, unreadyNotes } from '../lib/pairs.js'
 import { type CheckedNode, podOf } from '../lib/pods.js'
 import { connectionsOf, resultOf } from '../lib/result.js'
+
+/** A node that did not become Ready has missed the check too. */
+const dueLabels = [uncheckedLabel, labelOf('network'), labelOf('ready')]
 
 /** Returns the hosts that joined in this run, whose firewall has changed, or whose last check did not pass. */
 export const kubeNetworkDue = pure(
@@ -22,7 +26,7 @@ export const kubeNetworkDue = pure(
     const due = new Set([
       ...joined,
       ...turns.filter(({ action }) => action === 'create' || action === 'join').map(({ host }) => host),
-      ...nodes.filter(({ labels }) => labels?.[uncheckedLabel]).map(({ host }) => host),
+      ...nodes.filter(({ labels }) => dueLabels.some((label) => labels?.[label])).map(({ host }) => host),
     ])
     return hosts.filter((host) => due.has(host) || hostvars[host]!.firewall_changed)
   },

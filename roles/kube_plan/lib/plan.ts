@@ -11,6 +11,7 @@ import { drainWarnings } from './rules/drains.js'
 import { outagesOf } from './rules/outages.js'
 import { ownershipProblems, roleProblems } from './rules/ownership.js'
 import { removalProblems, restartProblems } from './rules/quorum.js'
+import { readinessWarnings } from './rules/readiness.js'
 import { apiWarnings, nextMinor } from './rules/removed-apis.js'
 import { resetProblems } from './rules/reset.js'
 import { restoreProblems } from './rules/restore.js'
@@ -86,6 +87,7 @@ export function planOf(spec: Spec, state: State, request: Request): Plan {
   const unlocated = unlocatedWarnings(cluster, request)
   const warnings = [
     ...skippedWarnings(cluster, request),
+    ...readinessWarnings(cluster, request),
     ...changes.flatMap(({ warning, advice }) => [warning ?? [], advice ?? []].flat()),
     ...losses,
     ...unlocated,

@@ -23,3 +23,8 @@
   rescue:
     - name: Record that the rollback has failed
       set_fact: { kube_rollback: { error: <%= ansible_failed_result.msg %> } }
+
+# A host records the other changes only after their wait.
+- include_role: { name: kube_checks, tasks_from: failed }
+  vars: { kube_failed_check: ready }
+  when: kube_rollback !== 'done' && vars.kube_turn?.change.keepsKubelet === true && kube_turn.wait !== null && !ansible_check_mode

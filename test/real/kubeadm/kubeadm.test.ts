@@ -14,6 +14,7 @@ import * as effects from './effects.js'
 import * as etcdHosts from './etcd-hosts.js'
 import * as externalCa from './external-ca.js'
 import * as failures from './failures.js'
+import { wrongBackups } from './guards.js'
 import { patch } from './patch.js'
 import { plain } from './plain.js'
 import { PlannedCluster } from './plans.js'
@@ -24,10 +25,12 @@ import { abandoned, prepare, shards } from './shards.js'
 import * as sources from './sources.js'
 import { verifyInTerminal } from './transcript.js'
 import { ubuntu } from './ubuntu.js'
+import * as unfinished from './unfinished.js'
 
 const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
   ...{ check, create, again, plan, verify, scale, reset, prepare, shards, abandoned, plain, registry, patch },
   kept,
+  wrongBackups,
   packets,
   ubuntu,
   verifyInTerminal,
@@ -41,6 +44,7 @@ const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
   ...externalCa,
   ...failures,
   ...sources,
+  ...unfinished,
   ...sharedSteps,
   async earlierCreate(cluster) {
     await createByEarlier(cluster, options.earlier)
@@ -57,7 +61,10 @@ interface Outline {
 
 /** Each scenario starts on fresh hosts, with one agent. */
 const scenarios: Readonly<Record<string, Outline>> = {
-  daily: { servers: 1, steps: 'check create again plan verifyInTerminal packets person scale reset' },
+  daily: {
+    servers: 1,
+    steps: 'check create again plan verifyInTerminal packets person wrongBackups scale reset',
+  },
   nightly: { servers: 1, steps: 'prepare create shards reset plain adopt grow' },
   single: {
     servers: 1,
@@ -71,6 +78,7 @@ const scenarios: Readonly<Record<string, Outline>> = {
       'create fullDisk cordoned oldInventory stoppedRuntime spaceAlarm crashingApi expiredCertificates changedAddress resetWithoutApi',
   },
   absent: { servers: 1, steps: 'create cutAgent withoutAgent catchUp' },
+  unfinished: { servers: 1, spares: 0, steps: 'blockedPods editedAddons unreadyNode stoppedDns' },
   dns: { servers: 1, steps: 'create dns upgrade dnsKept' },
   'removed-api': { servers: 1, steps: 'create removedApi' },
   schedule: { servers: 1, steps: 'create schedule tunnel expiringCertificate forcedReboot copiedBackup' },
@@ -106,7 +114,7 @@ const scenarios: Readonly<Record<string, Outline>> = {
 
 /** The steps that leave the canaries as they are, or leave no whole cluster. */
 const withoutCanaries =
-  'authorities person prepare shards check again plan verify verifyInTerminal packets backup reset etcdReset resetWithoutApi release cutAgent withoutAgent'.split(
+  'authorities person prepare shards check again plan verify verifyInTerminal packets wrongBackups backup reset etcdReset resetWithoutApi release cutAgent withoutAgent'.split(
     ' ',
   )
 const ClusterOfRun = options.plans ? PlannedCluster : Cluster

@@ -9,17 +9,26 @@ import { type AnyCluster, isKubeadm } from './cluster.js'
 
 const root = resolve(import.meta.dirname, '../../..')
 
-/** Runs a command of a built checkout, asserts success and returns the output. */
-export async function tsplay(cluster: AnyCluster, words: readonly string[], cwd = root): Promise<string> {
+/** Runs a command of a built checkout, asserts its exit code and returns the output. */
+export async function tsplay(
+  cluster: AnyCluster,
+  words: readonly string[],
+  cwd = root,
+  expected = 0,
+): Promise<string> {
   const argv = ['dist/runner/cli.cjs', ...words, '-i', cluster.inventory, '--output', 'plain']
   const { code, stdout, stderr } = await run(process.execPath, argv, { cwd, timeoutMs: 1_500_000 })
   appendFileSync(join(cluster.dir, 'playbooks.log'), `$ ${words.join(' ')}\n${stdout}${stderr}\n`)
-  assert.ok(code === 0, `${words.join(' ')} ended with ${code}:\n${(stdout + stderr).slice(-3000)}`)
+  assert.ok(code === expected, `${words.join(' ')} ended with ${code}:\n${(stdout + stderr).slice(-3000)}`)
   return stdout
 }
 
 export const tsplayApply = (cluster: AnyCluster, ...options: string[]) =>
   tsplay(cluster, ['apply', ...options])
+
+/** Runs a command with `--yes`, asserts that a task fails, and returns the output as one line. */
+export const failingCommand = async (cluster: AnyCluster, ...words: string[]): Promise<string> =>
+  (await tsplay(cluster, [...words, '--yes'], root, 2)).replace(/\s+/g, ' ')
 
 /** Applies the inventory, and then again without a terminal, where a question would fail. Returns the first output. */
 export async function apply(cluster: AnyCluster, ...options: string[]): Promise<string> {

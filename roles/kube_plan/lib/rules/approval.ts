@@ -11,7 +11,7 @@ const refusalOf = (steps: readonly string[]): Reason[] =>
     : []
 
 /** These steps name a node, but do not tell that it goes down. */
-const withoutDowntime = ['configure', 'snapshot']
+const withoutDowntime = ['check', 'configure', 'snapshot']
 
 /** Refuses a removal or a downtime that is not among the steps that the user has approved. */
 export function approvalProblems({ approved }: Request, batches: readonly Batch[]): Reason[] {
