@@ -8,7 +8,7 @@ const slowTests = [
   ...inFolder('nightly', 'life/faults k3s/standin roles/operations clusters/random clusters/broken'),
   ...inFolder('nightly/roles', 'recovery remove runtimes'),
   ...inFolder('e2e', 'transcripts'),
-  ...inFolder('lab/life', 'life'),
+  ...inFolder('lab', 'life/life guards/guards'),
   ...inFolder('lab/roles', 'operations upgrade ownership adoption scale'),
   ...inFolder('lab/clusters', 'apply in-use two-clusters random'),
   ...inFolder('nightly/advice', 'advice'),

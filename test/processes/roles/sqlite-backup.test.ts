@@ -33,8 +33,8 @@ function server(replaced: Record<string, string> = {}) {
   return {
     dir,
     database,
-    backUp: (shell = 'dash') =>
-      spawnSync(shell, [`${scripts}/scheduled.sh`, dir, '2', '60', 'k3s'], { env, encoding: 'utf8' }),
+    backUp: (shell = 'dash', keep = '2') =>
+      spawnSync(shell, [`${scripts}/scheduled.sh`, dir, keep, '60', 'k3s'], { env, encoding: 'utf8' }),
     backups: () => readdirSync(`${dir}/tsplay`),
   }
 }
@@ -71,6 +71,23 @@ describe.skipIf(!hasPrograms).each([
     writeFileSync(database, toSqlite(text))
     expect(backUp()).toMatchObject({ status: 0, stderr: '' })
     expect(fromSqlite(readFileSync(`${dir}/tsplay/${backups()[2]}/db/state.db`))).toBe(text)
+  })
+
+  it('deletes no backup with a retention of 0', () => {
+    const { backUp, backups } = server(programs)
+    const before = backups()
+    expect(backUp('dash', '0').status).toBe(0)
+    expect(backups()).toEqual([...before, expect.stringMatching(/^scheduled-/)])
+  })
+
+  it('keeps the old backups if the copy succeeds, but has a damaged index', () => {
+    const { database, backUp, backups } = server(programs)
+    const before = backups()
+    query(database, 'CREATE INDEX names ON kine (name)')
+    const bytes = readFileSync(database)
+    bytes.write('wrong', bytes.lastIndexOf('first'))
+    writeFileSync(database, bytes)
+    expect([backUp().status, backups()]).toEqual([1, before])
   })
 
   it('keeps the old backups if the database is damaged', () => {
