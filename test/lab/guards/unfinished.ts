@@ -1,6 +1,18 @@
 import { expect, it } from 'vitest'
-import { awaitStatus, kubectl, localFile, notReady, pidsOf, run, sh, succeed, withFaults } from './cluster.js'
+import {
+  awaitStatus,
+  expectStop,
+  kubectl,
+  localFile,
+  notReady,
+  pidsOf,
+  run,
+  sh,
+  succeed,
+  withFaults,
+} from './cluster.js'
 
+const record = '/etc/rancher/k3s/.tsplay-loaded'
 const args = ['--yes', '--limit=agent-1,agent-2']
 const brief = [...args, '--output=plain']
 
@@ -18,8 +30,17 @@ export function unfinished(): void {
     expect(await kubectl('get node agent-1 -o json')).not.toContain('unfinished')
   })
 
+  it('compares the cgroup drivers of a node that an earlier run has only started', async () => {
+    await sh('agent-1', `sed -i s/^ready/started/ ${record}`)
+    const vars = {
+      k3s_drivers_may_differ: true,
+      cgroup_effective: { runtime: 'systemd', kubelet: 'cgroupfs' },
+    }
+    expectStop(await run('cluster', { vars, args: ['--limit=agent-1'] }), 'agree.yaml')
+    await sh('agent-1', `grep ^started ${record}; sed -i s/^started/ready/ ${record}`)
+  })
+
   it('a restart that is no longer needed gets no tick', async () => {
-    const record = '/etc/rancher/k3s/.tsplay-loaded'
     for (const host of ['agent-1', 'agent-2'])
       await sh(host, `cp ${record} /root/loaded; sed -i 1s/^./x/ ${record}`)
     const hook = localFile('hook.yaml', `- { command: cp /root/loaded ${record}, delegate_to: agent-2 }`)
