@@ -19,7 +19,7 @@
   when: node_prep_written.changed || node_prep_gone.changed
 
 - include_tasks: sysctls.yaml
-  when: node_prep_found.outdated_sysctls.length > 0
+  when: node_prep_found.outdated_sysctls.length > 0 || node_prep_raises_inotify
 
 - name: Reload NetworkManager
   service: { name: NetworkManager, state: reloaded }

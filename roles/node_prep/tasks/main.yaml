@@ -12,11 +12,6 @@
 
 - import_tasks: files.yaml
 
-- include_tasks: inotify.yaml
-  when:
-    - kube_installed.role === null && node_prep_found.inotify !== null && node_prep_found.inotify < node_prep_inotify.value
-    - node_prep_sysctls[node_prep_inotify.key] === undefined
-
 - name: Enable the OpenRC cgroups service
   service: { name: cgroups, state: started, enabled: true }
   when: facts.init === 'openrc'

@@ -6,3 +6,6 @@
   command: { argv: [sysctl, -q, -w, "<%= item %>=<%= node_prep_wanted[item] %>"] }
   loop: <%= node_prep_found.outdated_sysctls %>
   loop_control: { label: '<%= item %>=<%= node_prep_wanted[item] %>' }
+
+- include_tasks: inotify.yaml
+  when: node_prep_raises_inotify

@@ -17,6 +17,8 @@ node_prep_wanted: >-
   <%= kubeKernelSettings({ node_prep_modules, node_prep_has_ipv6, node_prep_advertised: node_prep_found.advertised, node_prep_cis, node_prep_sysctls }) %>
 # The kernel's default of 128 can run out at about 30 pods.
 node_prep_inotify: { key: fs.inotify.max_user_instances, value: 8192 }
+node_prep_raises_inotify: >-
+  <%= (node_prep_found.inotify ?? Infinity) < node_prep_inotify.value && kube_installed.role === null && !(node_prep_inotify.key in node_prep_sysctls) %>
 node_prep_files: <%= kubeHostFiles(node_prep_found, kube_distribution, node_prep_wanted, kube_host_files) %>
 
 # Required packages that a default installation lacks: https://docs.k3s.io/installation/requirements

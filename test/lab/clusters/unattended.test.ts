@@ -6,7 +6,7 @@ import { startMirror } from '../../support/mirror.js'
 import { k3sHosts } from '../k3s/hosts.js'
 import { openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
-import { failures, play, readInventory, writeInventory } from '../roles/play.js'
+import { failures, play, readInventory, root, writeInventory } from '../roles/play.js'
 
 // One server with SQLite, and an agent. The tests build on each other.
 const lab = openLab(ourLabDir())
@@ -173,4 +173,26 @@ describe('cluster_backup_command', () => {
     expect(output).not.toContain('no settings to compare')
     expect(await k3s.kubectl('server-1', 'get nodes -l saved=before-the-loss')).toMatch(/agent-1 +Ready/)
   })
+})
+
+it("kubeadm's timer runs the command without its lock, on a backup without the credentials", async () => {
+  const home = '/etc/kubernetes/tsplay/backup'
+  const shipped = (role: string, name: string) => readFileSync(`${root}/roles/${role}/files/${name}`, 'utf8')
+  const files = {
+    'save.sh': shipped('kubeadm_backup', 'save.sh'),
+    'scheduled.sh': shipped('kubeadm_backup', 'scheduled.sh'),
+    'copy/run-command.sh': shipped('kube_backup', 'run-command.sh'),
+    'copy/command': 'flock -n /run/tsplay-kubeadm/lock cp -r "$1" /srv/copy',
+    'copy/credentials': 'export KEY=hunter2',
+    'copy/timeout': '60',
+    'manifest-head': '',
+    kubectl: 'echo data >/srv/tsplay-snapshot',
+    '../state': 'etcd_dir /srv\n',
+    '../../manifests/etcd.yaml': '',
+    '../../manifests/kube-apiserver.yaml': '',
+    '../../pki/ca.crt': '',
+  }
+  for (const [name, text] of Object.entries(files)) k3s.write('agent-1', `${home}/${name}`, text)
+  const script = `sh ${home}/scheduled.sh /srv/backups 0 node sh ${home}/kubectl && cd /srv/copy && sha256sum --quiet -c SHA256SUMS && ! grep -r hunter2`
+  expect(await k3s.sh('agent-1', script)).toEqual({ code: 0, text: '' })
 })
