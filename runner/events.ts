@@ -32,6 +32,7 @@ export interface TaskInfo {
 
 /** A problem with its place in the user's files, and with its commands as the user would type them. */
 export interface ShownProblem {
+  readonly code?: string
   readonly cause: string
   /** The position, as `file:line:col`, and the line there. */
   readonly at?: string

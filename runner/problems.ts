@@ -23,6 +23,8 @@ export interface Place {
 
 /** A refusal, a foreseen failure or a warning. */
 export interface Problem {
+  /** A stable name for scripts. docs/errors.md lists those of the shipped roles. */
+  readonly code?: string | undefined
   readonly cause: string
   readonly place?: Place | undefined
   readonly remedies?: readonly Remedy[] | undefined
@@ -67,6 +69,8 @@ export const wrongSetting = (
   ...remedies: (string | Remedy)[]
 ): Problem =>
   printable({ ...refusal(cause, ...remedies), place: typeof place === 'string' ? { setting: place } : place })
+
+export const withCode = (code: string, reason: Reason): Problem => printable({ ...asProblem(reason), code })
 
 /** Applies a mask of secrets to all texts of a problem. */
 export const maskProblem = (problem: ShownProblem, mask: (text: string) => string): ShownProblem => ({

@@ -70,6 +70,7 @@ export {
   type Reason,
   type Remedy,
   refusal,
+  withCode,
   wrongSetting,
 } from '../problems.js'
 export { createRedactor } from '../secrets/redact.js'

@@ -36,9 +36,10 @@ function spanOf({ setting, path, host }: Place, scopeOf: ScopeOf): Span | undefi
 
 /** Finds the place of a problem in the user's files, and spells its commands. */
 export function shownProblem(reason: Reason, scopeOf?: ScopeOf): ShownProblem {
-  const { cause, place, remedies = [] } = asProblem(reason)
+  const { code, cause, place, remedies = [] } = asProblem(reason)
   const span = place && scopeOf && spanOf(place, scopeOf)
   return {
+    ...(code !== undefined && { code }),
     cause,
     ...(span && { at: formatPosition(span), frame: codeFrame(span) }),
     remedies: remedies.map(({ text, lines, repeat, ...command }) => ({

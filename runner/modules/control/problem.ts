@@ -17,7 +17,12 @@ const place = z.strictObject({ setting: text, path: z.array(text).optional(), ho
 /** A message, or a `Problem`. */
 export const reason = z.union([
   text,
-  z.strictObject({ cause: text, place: place.optional(), remedies: remedies.optional() }),
+  z.strictObject({
+    code: text.optional(),
+    cause: text,
+    place: place.optional(),
+    remedies: remedies.optional(),
+  }),
 ])
 
 /** The arguments that make the message of `fail` or `assert` the cause of a problem. */
