@@ -44,6 +44,11 @@ function readPem(entry: Record<string, string>, name: string): string | undefine
 
 /** Connects to the cluster of the current context. Without a kubeconfig, fails as kubectl does for localhost:8080. */
 export async function openConnection(args: Args): Promise<Connection> {
+  if (flag(args, 'client-key') !== undefined) {
+    const names = ['certificate-authority', 'client-certificate', 'client-key']
+    const files = Object.fromEntries(names.map((name) => [name, flag(args, name)!]))
+    return connection(flag(args, 'server') ?? '', files, files)
+  }
   const text = readConfig(args)
   if (text === undefined) throw connectionRefusedError('localhost:8080')
   const config = await parseKubeconfig(text)

@@ -17,13 +17,13 @@ function cacheFile(agentDir: string): string {
   return path.join(agentDir, 'etc', 'k3s-agent-load-balancer.json')
 }
 
-/** Returns the server addresses saved by an earlier run, if any. */
-function readCachedServers(agentDir: string): string[] {
+/** Returns the server addresses saved by an earlier run with the same URL, if any. */
+function readCachedServers(agentDir: string, first: string): string[] {
   try {
-    return (
-      (JSON.parse(readText(cacheFile(agentDir)) ?? '{}') as { ServerAddresses?: string[] }).ServerAddresses ??
-      []
+    const { ServerURL: url, ServerAddresses: addresses = [] } = JSON.parse(
+      readText(cacheFile(agentDir)) ?? '{}',
     )
+    return url === `https://${first}` ? addresses : []
   } catch {
     return []
   }
@@ -49,7 +49,7 @@ export async function startLoadBalancer(
   agentDir: string,
   port: number,
 ): Promise<LoadBalancer> {
-  let order = [...new Set([first, ...readCachedServers(agentDir)])]
+  let order = [...new Set([first, ...readCachedServers(agentDir, first)])]
   const openSockets = new Set<net.Socket>()
   const connectUpstream = async (): Promise<net.Socket | undefined> => {
     for (let i = 0; i < order.length; i += 1) {

@@ -140,6 +140,7 @@ export class Raft {
       if (this.members.length > 0) await this.requestVotes(true)
       return
     }
+    this.leader = ''
     if (!(await this.requestVotes(true))) return
     this.saveHardState({ term: this.hardState.term + 1, votedFor: this.id })
     this.leader = ''
