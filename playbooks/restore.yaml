@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - description: |
     Restores the cluster from a backup or a snapshot.
-    It can also recover from the data of one server.
+    The servers may be empty. It can also recover from the data of one server.
     After an interruption, the same command continues.
   listed: { Back up and restore: 33 }
   examples:
@@ -18,6 +18,7 @@
     other_cluster: { type: bool, description: allow a backup of another cluster }
     discard_data: { type: bool, description: 'with k3s, restore although the servers now disable a component of the backup' }
     delete_stale: { type: bool, description: delete nodes whose hosts are lost or not in the inventory }
+    cluster_skip_unreachable: { type: bool, flag: skip-unreachable, description: continue without agents that do not respond }
   plan: confirm
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
@@ -37,6 +38,20 @@
 
 - import_playbook: parts/shared/survey.yaml
   vars: { kube_configures: false, kube_restores: true }
+
+- import_playbook: parts/shared/skip.yaml
+
+- name: Check that no former server still works
+  hosts: <%= kube_agents %>
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  roles: [kube_distribution]
+  tasks:
+    - name: Ask the servers that the agent knows
+      kube_former_servers: "<%= { ...kube_former_query, kubectl: kube_kubectl, data_dir: kube_data_dir, timeout: 5 * cluster_timeout_factor } %>"
+      vars: { kube_former_query: "<%= kubeFormerQuery(kube_spec, kube_state, inventory_hostname, vars.k3s_lost_servers ?? [], kube_installation) %>" }
+      when: kube_owner.cluster !== null
 
 - import_playbook: parts/<%= kube_distribution %>/restore.yaml
 

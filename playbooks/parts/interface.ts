@@ -5,4 +5,6 @@ export interface Params {
   kube_refuses?: 'all' | 'servers' | 'none'
   /** Whether the run must include all servers. Default: true. */
   k3s_needs_all_servers?: boolean
+  /** The nodes that kubeadm's parts prepare and create. Default: all, and the etcd hosts. */
+  kubeadm_part_hosts?: readonly string[]
 }

@@ -77,6 +77,10 @@ export interface Variables {
   k3s_environment_given: readonly string[]
   k3s_files_dir: string
   k3s_first_server: string
+  k3s_source_server: string
+  k3s_rejoins: boolean
+  k3s_client_url: Text
+  k3s_etcd_query: { running: readonly string[]; pki?: string }
   k3s_flannel_file: Text
   k3s_given_settings: Settings
   k3s_has_agentless_members: boolean

@@ -104,7 +104,7 @@ export type GroupName =
   // What a change of the cluster's size does to each host.
   | `kube_${'join' | 'leave' | 'stay' | 'idle' | 'spare'}`
   // Switches of `apply`. Each exists if nodes leave, if a working node leaves, or if a failure keeps all nodes.
-  | `kube_${'removes' | 'hands_over' | 'keeps'}`
+  | `kube_${'removes' | 'hands_over' | 'rebuilt' | 'keeps'}`
   | 'k3s_new_cluster'
   | 'k3s_found_nodes'
   // Later plays leave its hosts out.

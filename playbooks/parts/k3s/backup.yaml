@@ -1,6 +1,8 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Copies a snapshot and the configuration to your machine.
 
+- import_playbook: any-server.yaml
+
 - name: Back up the cluster
   hosts: <%= k3s_server_hosts %>
   become: true

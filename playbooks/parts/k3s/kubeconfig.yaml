@@ -1,6 +1,8 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Writes the kubeconfig of the administrator or of a user.
 
+- import_playbook: any-server.yaml
+
 - name: Add the cluster to the kubeconfig
   hosts: <%= k3s_server_hosts %>
   become: true

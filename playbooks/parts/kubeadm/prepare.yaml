@@ -2,7 +2,7 @@
 - part: Plans the steps for kubeadm_mode, and prepares the hosts. No running node is changed.
 
 - name: Check the etcd hosts and plan their steps
-  hosts: "<%= kubeadm_mode === 'cluster' ? kubeadm_etcd_users : [] %>"
+  hosts: "<%= kubeadm_mode === 'cluster' && vars.kubeadm_part_hosts === undefined ? kubeadm_etcd_users : [] %>"
   become: true
   gather_facts: false
   any_errors_fatal: true
@@ -12,7 +12,7 @@
       vars: { kubeadm_etcd_mode: cluster }
 
 - name: Check the nodes and plan the steps
-  hosts: <%= kubeadm_hosts %>
+  hosts: <%= vars.kubeadm_part_hosts ?? kubeadm_hosts %>
   become: true
   gather_timeout: <%= cluster_facts_timeout %>
   any_errors_fatal: true
@@ -24,7 +24,7 @@
     - include_role: { name: kubeadm_cluster, tasks_from: plan }
 
 - name: Prepare the nodes
-  hosts: <%= kubeadm_hosts %>
+  hosts: <%= vars.kubeadm_part_hosts ?? kubeadm_hosts %>
   become: true
   gather_facts: false
   any_errors_fatal: true

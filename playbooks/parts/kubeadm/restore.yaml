@@ -20,6 +20,12 @@
 
     - include_role: { name: kubeadm_restore, tasks_from: check, apply: { run_once: true } }
 
+    - name: Select the servers to set up first
+      group_by: { key: kube_rebuilt }
+      when: kube_is_server && vars.kubeadm_rebuilds === true
+
+- import_playbook: rebuild.yaml
+
 - name: Check the hosts, and unpack the snapshot
   hosts: <%= kubeadm_hosts %>
   become: true

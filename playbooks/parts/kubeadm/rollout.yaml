@@ -2,7 +2,7 @@
 - part: Creates the cluster, or changes its nodes in turn. Kubelets come last, as they must not be newer than any API server.
 
 - name: Plan the changes
-  hosts: <%= kubeadm_hosts %>
+  hosts: <%= vars.kubeadm_part_hosts ?? kubeadm_hosts %>
   become: true
   any_errors_fatal: true
   tasks:

@@ -6,3 +6,12 @@
   gather_facts: false
   any_errors_fatal: true
   roles: [kube_skip]
+
+- name: Handle the servers that do not answer
+  hosts: <%= kubeSilentHosts(kube_servers, hostvars) %>
+  gather_facts: false
+  roles: [kube_distribution]
+  tasks:
+    # The first task that needs the host shows it.
+    - name: Store the remedy for the server
+      set_fact: { tsplay_no_answer: [{ text: 'Start the host, or see how to remove it', command: status }] }

@@ -5,7 +5,7 @@
   when: vars.k3s_at_hand === undefined
 
 # The file is server/agent-token in the data directory. It equals the server token, unless a separate one is configured.
-- name: Read the agent token from the first server
+- name: Read the agent token from a server
   include_tasks: token.yaml
   when: "!k3s_has_agent_token"
 

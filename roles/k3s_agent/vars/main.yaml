@@ -1,3 +1,4 @@
+k3s_token_server: <%= vars.k3s_source_server ?? k3s_first_server %>
 k3s_has_agent_token: <%= k3sHasAgentToken(vars.k3s_tokens) %>
 # The token in the current config.yaml. It is read only with k3s_join_token_ttl.
 k3s_kept_token: <%= (fromYaml(vars.k3s_agent_config?.text ?? '') ?? {}).token ?? null %>

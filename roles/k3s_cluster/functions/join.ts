@@ -11,10 +11,11 @@ interface Endpoint {
 const urlOf = ({ address, port }: Endpoint): string => serverUrl(String(address), String(port))
 
 /**
- * Returns the URL through which a node joins: `api_endpoint`, which is the first server by default.
+ * Returns the URL through which a node joins: `api_endpoint`, or a live server if it names one that is down.
  * A node that has joined through a server keeps that URL while the server is in the inventory, because a change needs a
  * restart. If `api_endpoint` is a load balancer or a virtual address, all nodes change to it.
  * @param etcd the endpoint to use instead
+ * @param server for a server: whether it joins again, and the node addresses of all servers
  */
 export const k3sJoin = pure(
   (
@@ -25,10 +26,12 @@ export const k3sJoin = pure(
       facts: { k3s: { server?: Text } }
     },
     etcd: Endpoint | null,
+    server: { isFresh?: boolean; addresses?: readonly string[] } = {},
   ): { url: string; isKept: boolean } => {
     const endpoint = etcd ?? { address: input.k3s_join_address, port: input.api_port }
     const isServer = etcd !== null || input.kube_endpoint_server !== null
-    const kept = (isServer ? Object.values(input.kube_server_names).flat() : [])
+    const names = [...Object.values(input.kube_server_names).flat(), ...(server.addresses ?? [])]
+    const kept = (isServer && !server.isFresh ? names : [])
       .map((address) => urlOf({ address, port: endpoint.port }))
       .find((url) => url === input.facts.k3s.server)
     return { url: kept ?? urlOf(endpoint), isKept: kept !== undefined }

@@ -47,6 +47,7 @@ export function parseNodes(text: string): KnownNode[] {
         name: name!,
         cordoned: cordoned === 'true',
         ready: conditions!.includes('Ready=True,'),
+        ...(conditions!.includes('Ready=Unknown,') && { silent: true }),
         voter: conditions!.includes('EtcdIsVoter=True,'),
         server: controlPlane === 'true' || etcd === 'true',
         etcd: etcd === 'true' && removed === '',
@@ -98,11 +99,39 @@ export function membersProblem(
   return `the etcd members cannot be read: ${info.trim() || 'no response'}`
 }
 
-export const isMemberOf = ({ name, address }: EtcdMember, node: KnownNode): boolean =>
-  node.name === name.slice(0, -9) || node.addresses.includes(address)
+export const nodeNameOf = ({ name }: EtcdMember): string => name.slice(0, -9)
+
+export const isMemberOf = (member: EtcdMember, node: KnownNode): boolean =>
+  node.name === nodeNameOf(member) || node.addresses.includes(member.address)
+
+/** The name counts first, because a stale node may have had the address. */
+export const nodeOfMember = (member: EtcdMember, nodes: readonly KnownNode[]): KnownNode | undefined =>
+  nodes.find(({ name }) => name === nodeNameOf(member)) ??
+  nodes.find((node) => node.etcd && isMemberOf(member, node))
+
+/**
+ * Corrects the nodes by the members of etcd: a restored Node keeps its labels and its conditions.
+ * @param down the members that do not respond
+ */
+export const withMembers = (
+  nodes: readonly KnownNode[],
+  members: readonly EtcdMember[],
+  down: readonly EtcdMember[],
+): KnownNode[] =>
+  nodes.map((node) => {
+    const member = members.find((each) => nodeOfMember(each, nodes) === node)
+    if (member)
+      return {
+        ...node,
+        server: true,
+        etcd: true,
+        voter: node.voter && !member.learner && !down.includes(member),
+      }
+    return node.etcd && members.length > 0 ? { ...node, etcd: false, voter: false, ready: false } : node
+  })
 
 /** Returns the etcd members that have no node, which are the agentless servers. */
 export const membersWithoutNode = <Member extends EtcdMember>(
   members: readonly Member[],
   nodes: readonly KnownNode[],
-): Member[] => members.filter((member) => !nodes.some((node) => isMemberOf(member, node)))
+): Member[] => members.filter((member) => !nodeOfMember(member, nodes))

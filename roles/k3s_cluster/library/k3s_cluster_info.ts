@@ -1,19 +1,24 @@
 import { defineModule, ModuleFailure, type ProbeHost, z } from 'tsplay'
-import { bool, outputText, port, refusal, seconds, shellScript } from 'tsplay/kit'
+import { bool, outputLines, outputText, path, port, refusal, seconds, text } from 'tsplay/kit'
+import { serverUrl } from 'tsplay/roles/kube_cluster/lib/address.js'
 import {
   type EtcdMember,
   type ServerAnswer,
   viewCluster,
 } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
+import { gatewayCommand } from 'tsplay/roles/kube_cluster/lib/etcd-gateway.js'
 import { restartProblem } from 'tsplay/roles/kube_cluster/lib/quorum.js'
-import { kubectl, kubectlFunction, kubectlLine, nodeName } from 'tsplay/roles/kube_modules/lib/args.js'
+import type { ClusterInfo } from 'tsplay/roles/kube_cluster/lib/types.js'
+import { kubectl, kubectlLine, nodeName } from 'tsplay/roles/kube_modules/lib/args.js'
+import { listScript, pingScript } from '../lib/cluster-scripts.js'
 import {
-  isMemberOf,
   membersProblem,
   membersWithoutNode,
   nodeColumns,
+  nodeNameOf,
   parseMembers,
   parseNodes,
+  withMembers,
 } from '../lib/node-list.js'
 
 const args = z.strictObject({
@@ -24,44 +29,23 @@ const args = z.strictObject({
   agentless: bool
     .default(false)
     .describe('Whether etcd has members without an agent, which the nodes do not show.'),
+  running: z
+    .array(text)
+    .optional()
+    .describe('The nodes whose k3s is known to run. The other etcd members are pinged.'),
+  pki: path
+    .optional()
+    .describe(
+      'The directory with the CAs of an etcd server. Without a quorum, `leaderless` then has its voters.',
+    ),
   port: port.default(6443).describe('`https-listen-port` of the servers.'),
   timeout: seconds.default(15).describe('Time limit of each request, in seconds.'),
 })
 
 type Args = z.output<typeof args>
 
-const listScript = shellScript(
-  'k3s-cluster-info',
-  'probe',
-  ['kubectl', 'columns', 'limit'],
-  `${kubectlFunction}dir=$(mktemp -d) || exit 1
-trap 'rm -rf -- "$dir"' EXIT
-# Most of the time of a request is the start of kubectl, so both run at the same time.
-(kube get --raw /db/info "--request-timeout=$limit" 2>"$dir/members-error" || tail -n 1 "$dir/members-error") >"$dir/members" &
-nodes=$(kube get nodes "--request-timeout=$limit" -o "jsonpath=$columns" 2>"$dir/error")
-status=$?
-wait "$!"
-if [ "$status" = 0 ]; then
-  printf 'nodes\\n%s\\n' "$nodes"
-  printf 'members\\n'
-  cat "$dir/members"
-else
-  printf 'error\\n'
-  tail -n 1 "$dir/error"
-fi`,
-)
-
-/** Pings servers directly: an agentless server has no node, and a node stays Ready for a while after k3s has stopped. */
-const pingScript = shellScript(
-  'k3s-ping',
-  'probe',
-  ['kubectl', 'urls', 'limit'],
-  `${kubectlFunction}for url in $urls; do
-  if kube get --raw /ping --server "$url" "--request-timeout=$limit" >/dev/null 2>&1; then echo yes; else echo no; fi
-done`,
-)
-
-type QueryResult = ServerAnswer & { readonly error: string | null; readonly responds?: boolean }
+type QueryResult = ServerAnswer &
+  Pick<ClusterInfo, 'responds' | 'down' | 'leaderless'> & { readonly error: string | null }
 
 export const k3sClusterInfo = defineModule({
   name: 'k3s_cluster_info',
@@ -96,31 +80,42 @@ export const k3sClusterInfo = defineModule({
   result: (_args, found) => ({ answered: found.error === null, ...found }),
 })
 
+function outage(error: string, members: readonly EtcdMember[]): QueryResult {
+  const down = { nodes: [], agentless: [], down: true }
+  if (members.length === 0) return { ...down, error: error || 'the API server is unreachable' }
+  const leaderless = members.flatMap((member) =>
+    member.learner ? [] : { name: nodeNameOf(member), address: member.address },
+  )
+  return { ...down, error: 'etcd has no leader', leaderless }
+}
+
 async function readCluster(host: ProbeHost, args: Args): Promise<QueryResult> {
-  const limit = `${Math.ceil(args.timeout)}s`
-  const run = { kubectl: kubectlLine(args.kubectl), limit }
-  const options = { timeoutMs: (args.timeout * 2 + 30) * 1000 }
-  const output = outputText((await host.query(listScript({ ...run, columns: nodeColumns }, options))).stdout)
-  if (!output.startsWith('nodes\n'))
-    return {
-      nodes: [],
-      agentless: [],
-      error: output.slice('error\n'.length).trim() || 'the API server is unreachable',
-    }
-  const at = output.lastIndexOf('\nmembers\n')
-  const nodes = parseNodes(output.slice(0, at))
-  const info = output.slice(at + 9)
+  const { timeout, pki, running, without } = args
+  const values = {
+    kubectl: kubectlLine(args.kubectl),
+    columns: nodeColumns,
+    gateway: pki === undefined ? '' : gatewayCommand('k3s', args.kubectl, pki),
+    limit: String(Math.ceil(timeout)),
+    election: String(Math.ceil(timeout / 3)),
+  }
+  const output = outputText(
+    (await host.query(listScript(values, { timeoutMs: (timeout * 6 + 30) * 1000 }))).stdout,
+  )
+  const [, kind, body = '', info = ''] = /^(\w+)\n(.*)\nmembers(?:\n|$)(.*)/s.exec(output) ?? []
+  const members = parseMembers(info)
+  if (kind !== 'nodes') return outage(body.trim(), members)
+  const nodes = parseNodes(body)
   const error = membersProblem(info, nodes, args.agentless)
   if (error !== undefined) return { nodes, agentless: [], error, responds: true }
-  const members = parseMembers(info)
-  const membersToCheck = args.without === undefined ? membersWithoutNode(members, nodes) : members
-  const checked = await withHealth(host, membersToCheck, run, args)
-  const down = checked.filter(({ healthy }) => !healthy)
+  const agentless = membersWithoutNode(members, nodes)
+  const doubtful = members.filter(
+    (member) =>
+      without !== undefined || agentless.includes(member) || running?.includes(nodeNameOf(member)) === false,
+  )
+  const down = await silentMembers(host, doubtful, args)
   return {
-    nodes: nodes.map((node) =>
-      down.some((member) => isMemberOf(member, node)) ? { ...node, ready: false } : node,
-    ),
-    agentless: membersWithoutNode(checked, nodes),
+    nodes: withMembers(nodes, members, down),
+    agentless: agentless.map((member) => ({ ...member, healthy: !down.includes(member) })),
     error: null,
   }
 }
@@ -129,18 +124,18 @@ async function readCluster(host: ProbeHost, args: Args): Promise<QueryResult> {
 const downtimeProblem = (name: string, { error, ...answer }: QueryResult): string | undefined =>
   error ?? restartProblem(name, viewCluster(new Map([['', answer]]), []).nodes)
 
-async function withHealth(
+async function silentMembers(
   host: ProbeHost,
   members: readonly EtcdMember[],
-  run: { kubectl: string; limit: string },
-  { port, timeout }: Args,
-) {
+  args: Args,
+): Promise<EtcdMember[]> {
   if (members.length === 0) return []
-  const urls = members.map(
-    ({ address }) => `https://${address.includes(':') ? `[${address}]` : address}:${port}`,
-  )
-  const options = { timeoutMs: (timeout * members.length + 30) * 1000 }
-  const { stdout } = await host.query(pingScript({ ...run, urls: urls.join(' ') }, options))
-  const answers = outputText(stdout).split('\n')
-  return members.map((member, at) => ({ ...member, healthy: answers[at] === 'yes' }))
+  const urlOf = ({ address }: EtcdMember): string => serverUrl(address, args.port)
+  const values = {
+    kubectl: kubectlLine(args.kubectl),
+    limit: String(Math.ceil(args.timeout)),
+    urls: members.map(urlOf).join(' '),
+  }
+  const { stdout } = await host.query(pingScript(values, { timeoutMs: (args.timeout + 30) * 1000 }))
+  return members.filter((member) => !outputLines(stdout).includes(urlOf(member)))
 }

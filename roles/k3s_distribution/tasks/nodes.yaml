@@ -1,6 +1,7 @@
 # An unreachable server does not fail the run.
 - name: Read the nodes from the servers
-  k3s_cluster_info: &query { kubectl: <%= k3s_kubectl %>, port: <%= k3s_listen_port %>, agentless: <%= k3s_has_agentless_members %>, timeout: <%= k3s_query_timeout %> }
+  k3s_cluster_info: &query >-
+    <%= { kubectl: k3s_kubectl, port: k3s_listen_port, agentless: k3s_has_agentless_members, timeout: k3s_query_timeout, ...vars.k3s_etcd_query } %>
   when: kube_is_server && vars.kube_is_empty !== true
   ignore_unreachable: true
   register: kube_cluster_info

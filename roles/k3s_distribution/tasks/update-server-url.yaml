@@ -1,5 +1,6 @@
-# Runs on each remaining node. If the node joined through a server that is being removed, points its config to another server.
-# A running k3s already has the addresses of all servers, so the changed file is recorded as loaded, without a restart.
+# Runs on each remaining node. If a server joined through one that is being removed, points its config to another server.
+# A member does not need that address to start, so the changed file is recorded as loaded, without a restart.
+# An agent keeps its address until a run restarts it: k3s discards its saved list of servers if the address differs.
 - name: Gather the k3s facts
   setup: { gather_timeout: <%= cluster_facts_timeout %> }
 
@@ -13,7 +14,7 @@
     replace: \g<before><%= k3s_new_server_address %>
   loop: <%= facts.k3s.sources %>
   diff: false
-  when: facts.k3s.server !== null
+  when: facts.k3s.role === 'server' && facts.k3s.server !== null
   register: k3s_server_url
 
 - name: Reload the changed unit

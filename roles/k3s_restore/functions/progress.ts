@@ -1,5 +1,11 @@
 import { pure } from 'tsplay'
+import {
+  type InventoryHost,
+  matchHosts,
+  unidentifiedHosts,
+} from 'tsplay/roles/kube_cluster/lib/host-match.js'
 import { cordonLabel } from 'tsplay/roles/kube_cluster/lib/marks.js'
+import { recordAnnotation } from 'tsplay/roles/kube_cluster/lib/node-record.js'
 import type { Hosts, HostVars, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
 
 /**
@@ -17,7 +23,10 @@ export const k3sRestoreProgress = pure(
 )
 
 interface NodeList {
-  readonly items: readonly { readonly metadata: { name: string; labels?: Record<string, string> } }[]
+  readonly items: readonly {
+    readonly metadata: { name: string; labels?: Record<string, string>; annotations?: Record<string, string> }
+    readonly status?: { addresses?: readonly { address: string }[] }
+  }[]
 }
 
 /**
@@ -25,18 +34,29 @@ interface NodeList {
  * @param hosts includes unreachable hosts, so that their Nodes are not taken for stale
  */
 export const k3sRestoredNodes = pure(
-  (listed: TaskResult | undefined, hosts: Hosts, hostvars: HostVars<{ k3s_restore_node_name?: string }>) => {
-    const nodes = (JSON.parse(listed?.stdout || '{"items":[]}') as NodeList).items.map(
-      (node) => node.metadata,
+  (
+    listed: TaskResult | undefined,
+    hosts: readonly InventoryHost[],
+    hostvars: HostVars<{ k3s_restore_node_name?: string }>,
+  ) => {
+    const registered = (JSON.parse(listed?.stdout || '{"items":[]}') as NodeList).items.map(
+      ({ metadata, status }) => ({
+        name: metadata.name,
+        addresses: (status?.addresses ?? []).map(({ address }) => address),
+        record: metadata.annotations?.[recordAnnotation],
+        isCordoned: Boolean(metadata.labels?.[cordonLabel]),
+      }),
     )
-    const names = nodes.map(({ name }) => name)
-    const expected = new Set(hosts.map((host) => hostvars[host]!.k3s_restore_node_name ?? host.toLowerCase()))
-    const unread = hosts.filter((host) => hostvars[host]!.k3s_restore_node_name === undefined)
+    const restored = hosts.map((host): InventoryHost => {
+      const node = hostvars[host.name]!.k3s_restore_node_name
+      return node === undefined ? host : { ...host, identity: { node, machine: null, joined: true } }
+    })
+    const nodes = matchHosts(registered, restored)
     return {
-      cordoned: nodes.filter(({ labels }) => labels?.[cordonLabel]).map(({ name }) => name),
-      stale: names.filter((name) => !expected.has(name)),
-      /** A host that was not read, and has no Node of its name, may be any of the stale Nodes. */
-      is_certain: unread.every((host) => names.includes(host.toLowerCase())),
+      cordoned: nodes.filter(({ isCordoned }) => isCordoned).map(({ name }) => name),
+      stale: nodes.filter(({ host }) => host === null).map(({ name }) => name),
+      /** A host that was not read, and matches no Node, may be any of the stale Nodes. */
+      is_certain: unidentifiedHosts(nodes, restored).length === 0,
     }
   },
 )

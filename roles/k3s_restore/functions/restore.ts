@@ -29,21 +29,25 @@ export const k3sRestoreProblem = pure(
 
 /** Returns why a backup cannot be restored to this cluster, or null. */
 export const k3sBackupProblem = pure(
-  (input: {
-    k3s_restore_manifest: { cluster: string; datastore?: string; origin?: Origin }
-    cluster_context: string
-    k3s_backup_damaged: readonly string[]
-    k3s_servers: Hosts
-    k3s_restore_target: Origin
-    other_cluster: boolean
-  }): Text => {
+  (
+    input: {
+      k3s_restore_manifest: { cluster: string; datastore?: string; origin?: Origin }
+      cluster_context: string
+      k3s_backup_damaged: readonly string[]
+      k3s_servers: Hosts
+      k3s_restore_target: Origin
+      other_cluster: boolean
+    },
+    isRebuilt = false,
+  ): Text => {
     const { k3s_restore_manifest: manifest, k3s_restore_target: target, k3s_backup_damaged: damaged } = input
     if (damaged.length > 0)
       return `damaged or missing in the backup: ${damaged.join(', ')}. Choose another one: ${commandText('backups')} lists them`
     if (manifest.datastore === 'sqlite' && input.k3s_servers.length > 1)
       return 'a backup of SQLite can only be restored to a cluster of one server: create one, and restore it there'
     if (input.other_cluster || isSame(manifest.origin?.identity ?? null, target.identity)) return null
-    if (manifest.cluster === input.cluster_context) return originProblem(manifest.origin ?? null, target)
+    if (manifest.cluster === input.cluster_context)
+      return isRebuilt ? null : originProblem(manifest.origin ?? null, target)
     return (
       `the backup belongs to the cluster ${manifest.cluster}, but this cluster is ${input.cluster_context}. ` +
       `To restore it anyway, add ${optionText('other_cluster')}`
@@ -189,25 +193,28 @@ export const k3sReplacedTokens = pure(
 
 /** Returns the [old, new] pairs to replace in node files, for the token's password and for its CA hash. */
 export const k3sTokenChanges = pure(
-  (input: {
-    k3s_restore_token: Text
-    k3s_current_token: Text
-    k3s_servers: Hosts
-    hostvars: HostVars<{
-      k3s_pre_restore_token_file?: TaskResult
-      k3s_current_token_file?: TaskResult
-      k3s_previous_token_file?: TaskResult
-      k3s_passwords_file?: TaskResult
-    }>
-  }): (readonly [string, string])[] => {
+  (
+    input: {
+      k3s_restore_token: Text
+      k3s_current_token: Text
+      k3s_servers: Hosts
+      hostvars: HostVars<{
+        k3s_pre_restore_token_file?: TaskResult
+        k3s_current_token_file?: TaskResult
+        k3s_previous_token_file?: TaskResult
+        k3s_passwords_file?: TaskResult
+      }>
+    },
+    agentConfig = '',
+  ): (readonly [string, string])[] => {
     const { k3s_restore_token: next } = input
     if (next === null) return []
     const passwordOf = (token: string) => token.replace(/^K10[0-9a-f]*::[^:]*:/, '')
     const hashOf = (token: string) => token.replace(/::.*$/, '')
+    const ofAgent = /^token: ['"]?(K10[0-9a-f]+::server:.*?)['"]?$/m.exec(agentConfig)?.slice(1) ?? []
+    const tokens = [...k3sReplacedTokens(input), ...ofAgent]
     return [passwordOf, hashOf]
-      .flatMap((part) =>
-        [...new Set(k3sReplacedTokens(input).map(part))].map((old) => [old, part(next)] as const),
-      )
+      .flatMap((part) => [...new Set(tokens.map(part))].map((old) => [old, part(next)] as const))
       .filter(([old, replacement]) => old !== replacement && old !== '')
   },
 )
@@ -236,7 +243,7 @@ export const k3sRestoreRolesProblem = pure(
     if (input.hostvars[server]!.k3s_server_role === 'control-plane')
       return `${server} runs no etcd: restore on a server that does. If the snapshot is on ${server}, move it to that server first`
     return input.k3s_restore_api_host === null
-      ? `all servers with an API are lost: build the cluster again with ${commandText('cluster')}, and restore a backup there`
+      ? `all servers with an API are lost: list a new one in the inventory, and repeat ${commandText('restore')}`
       : null
   },
 )
@@ -255,6 +262,7 @@ export const k3sRestoreReport = pure(
     k3s_restore_server: string
     k3s_restore_release: Text
     k3s_version: Text
+    k3s_has_new_servers?: boolean
   }) => {
     const { from, k3s_stale_nodes: stale, k3s_restore_token: restored, k3s_restore_release: release } = input
     const isOtherToken = restored !== null && input.k3s_token_given && !restored.endsWith(`:${input.token}`)
@@ -262,12 +270,17 @@ export const k3sRestoreReport = pure(
       `the cluster is restored ${from === null ? `to its state at ${input.k3s_restore_time}` : `with the data of ${from}`}`,
       ...(stale.length > 0 && !input.delete_stale
         ? [
-            `nodes without a host: ${hostList(stale, { noun: 'node', isWhole: true })}. To delete them, use kubectl delete node`,
+            `nodes without a host: ${hostList(stale, { noun: 'node', isWhole: true })}. To delete them, run ${commandText('remove-node', { node: stale.join(',') })}`,
           ]
         : []),
       ...(release && release !== input.k3s_version
         ? [
             `the servers run ${release}. To stay on it, set it in the inventory (k3s_version) before you run ${commandText('cluster')}`,
+          ]
+        : []),
+      ...(input.k3s_has_new_servers
+        ? [
+            `to give the new servers their labels, manifests and backup schedule, run ${commandText('cluster')}. For a new address, also run ${commandText('kubeconfig')}`,
           ]
         : []),
       ...(isOtherToken

@@ -4,6 +4,7 @@ import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { disabledNames } from 'tsplay/roles/kube_ownership/lib/k3s/components.js'
 import { installationOf } from 'tsplay/roles/kube_ownership/lib/k3s/read.js'
 import { defaultConfigFile } from 'tsplay/roles/kube_ownership/lib/k3s/script.js'
+import { listOf } from 'tsplay/roles/kube_ownership/lib/k3s/settings.js'
 
 /** Returns the settings in the config-HOST.tar of a backup, with secrets masked. Undefined if it lacks the service or its file. */
 export function savedSettings(archive: Buffer): Settings | undefined {
@@ -23,6 +24,9 @@ export function savedSettings(archive: Buffer): Settings | undefined {
 const isIgnored = (name: string): boolean =>
   /^(server|cluster-init|(agent-)?token(-file)?|node-.*|flannel-iface)$/.test(name)
 
+/** The first name of the certificate is the address of the API, which new servers change. */
+const otherNames = (names: unknown): string => listOf(names).slice(1).join()
+
 /** Compares the settings of a server with those of a backup. `dropped` lists the components that only the server disables. */
 export function compareWithBackup(
   saved: Settings,
@@ -32,6 +36,7 @@ export function compareWithBackup(
   return {
     differences: changes
       .filter(({ name }) => !isIgnored(name))
+      .filter(({ name, before, after }) => name !== 'tls-san' || otherNames(before) !== otherNames(after))
       .map(({ name, before, after }) => `${name} is ${showValue(after)}, but was ${showValue(before)}`),
     dropped: disabledNames(present.disable).filter((name) => !disabledNames(saved.disable).includes(name)),
   }

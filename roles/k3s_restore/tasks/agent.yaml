@@ -1,6 +1,18 @@
 - include_tasks: switch.yaml
   when: k3s_restore_changes_release
 
+- import_tasks: firewall.yaml
+  when: k3s_has_new_servers || (k3s_restore_resumes && facts.k3s.managed)
+
+- import_tasks: server-url.yaml
+
+# No server may be left that has the token of the agent.
+- name: Read the token of the agent
+  slurp: { src: <%= facts.k3s.config_file %> }
+  no_log: true
+  failed_when: false
+  register: k3s_agent_file
+
 - import_tasks: token.yaml
 
 - import_tasks: password.yaml

@@ -1,11 +1,11 @@
 # A reinstalled machine's node password differs from the one in the restored data, so this start cannot complete until the
 # stored password is deleted.
 - name: Start k3s in the background
-  command: { argv: [systemctl, start, --no-block, k3s] }
+  command: { argv: [systemctl, enable, --now, --no-block, k3s] }
   when: facts.init === 'systemd'
 
 - name: Start k3s with OpenRC
-  service: { name: <%= k3s_unit %>, state: started, timeout: <%= k3s_start_timeout %> }
+  service: { name: <%= k3s_unit %>, state: started, enabled: true, timeout: <%= k3s_start_timeout %> }
   when: facts.init !== 'systemd'
 
 - name: Delete the restored node password of this server

@@ -1,3 +1,8 @@
+- include_tasks: install.yaml
+  when: k3s_is_new_server
+
+- import_tasks: server-url.yaml
+
 - name: Restore the data
   when: k3s_restore_stage !== 'reset'
   block:

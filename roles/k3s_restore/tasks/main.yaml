@@ -29,11 +29,15 @@
 - import_tasks: backup.yaml
   when: backup !== null
 
-- name: Check that k3s is installed
+- name: Note the servers without k3s
+  set_fact: { k3s_is_new_server: <%= facts.k3s.role === null %> }
+
+# A snapshot does not tell which version wrote it.
+- name: Check that the host can be a server
   assert:
-    that: facts.k3s.installed !== null && facts.k3s.role === 'server'
+    that: "k3s_is_new_server ? !k3s_is_restore_server || snapshot === null : facts.k3s.installed !== null && facts.k3s.role === 'server'"
     fail_msg: <%= inventory_hostname %> is not a k3s server yet
-    remedies: [{ text: 'Create the cluster first, also on new machines', command: cluster }]
+    remedies: [{ text: 'Restore a backup instead, or create the cluster first', command: cluster, limit: <%= server_group %> }]
     quiet: true
 
 - name: Check that the server can join the restored one
@@ -85,4 +89,9 @@
     k3s_restore_started_at: <%= k3s_restore_progress[k3s_restore_server]?.began ?? facts.time.epoch %>
 
 - import_role: { name: kube_plan, tasks_from: make }
-  vars: { kube_request: "<%= kubeRestoreRequest(k3s_restore_servers, kubeInstalled(kube_state, k3s_agents), k3s_restore_time) %>" }
+  vars: { kube_request: "<%= kubeRestoreRequest(k3s_restore_servers, kubeInstalled(kube_state, k3s_agents), k3s_restore_time, k3s_new_servers) %>" }
+
+- name: Prepare the hosts for the new servers
+  include_tasks: prepare.yaml
+  vars: { tsplay_topic: means }
+  when: k3s_has_new_servers

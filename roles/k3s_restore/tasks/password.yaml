@@ -5,11 +5,11 @@
   delegate_to: <%= k3s_restore_api_host %>
   timeout: <%= 60 * cluster_timeout_factor %>
   register: k3s_password_secret
-  until: ansible_check_mode || k3s_password_secret.rc === 0
+  until: k3s_password_secret.rc === 0
   retries: <%= Math.ceil(cluster_api_timeout / 2) %>
   delay: 2
   changed_when: k3s_password_secret.stdout !== ''
-  when: k3s_is_node
+  when: k3s_is_node && !ansible_check_mode
 
 # k3s rejects a kubelet certificate whose node does not exist. Without the certificate, the host can join with the token.
 - name: Check whether the node exists in the restored cluster
@@ -19,7 +19,7 @@
   timeout: <%= 60 * cluster_timeout_factor %>
   changed_when: false
   register: k3s_restored_node
-  when: k3s_is_node
+  when: k3s_is_node && !ansible_check_mode
 
 - name: Delete the certificate of a node that joined after the backup
   file: { path: '<%= k3s_data_dir %>/agent/client-kubelet.<%= item %>', state: absent }

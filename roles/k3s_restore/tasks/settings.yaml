@@ -3,7 +3,7 @@
   k3s_backup_settings:
     backup: <%= k3s_backup_path %>
     source: <%= k3s_restore_manifest.server %>
-    servers: <%= Object.fromEntries(k3s_restore_servers.map(host => [host, hostvars[host].facts.k3s.settings])) %>
+    servers: <%= Object.fromEntries(k3s_restore_servers.map(host => [host, hostvars[host].k3s_compared_settings])) %>
     accept: <%= k3s_restore_resumes || (vars.discard_data ?? false) %>
   run_once: true
   register: k3s_saved_settings

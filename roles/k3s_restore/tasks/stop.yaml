@@ -3,4 +3,4 @@
 - include_role: { name: k3s_node_name }
 
 - include_role: { name: k3s_power, tasks_from: stopped.yaml }
-  when: k3s_restore_needs_stop
+  when: k3s_restore_needs_stop && !k3s_is_new_server

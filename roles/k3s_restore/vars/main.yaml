@@ -8,6 +8,24 @@ k3s_is_restore_server: <%= inventory_hostname === k3s_restore_server %>
 k3s_restore_api_host: <%= [k3s_restore_server, ...k3s_restore_servers].find(host => k3s_api_servers.includes(host)) ?? null %>
 k3s_starts_before_api: <%= k3s_server_role === 'etcd' && k3s_restore_api_host !== k3s_restore_server %>
 
+# Restoring to empty hosts.
+k3s_new_servers: <%= k3s_restore_servers.filter(host => hostvars[host].k3s_is_new_server) %>
+k3s_has_new_servers: <%= k3s_new_servers.length > 0 %>
+k3s_new_release: <%= k3s_restore_release ?? hostvars[k3s_restore_server].facts.k3s.installed %>
+k3s_compared_settings: "<%= facts.k3s.role === null ? k3sMasked(k3s_next.settings) : facts.k3s.settings %>"
+k3s_new_token: "<%= k3s_is_restore_server ? (k3s_token_given ? k3s_restore_password : '') : hostvars[k3s_restore_server].k3s_restored_token.text.trim() %>"
+k3s_new_config: >-
+  <%= k3sServerConfig({
+    k3s_server_token: k3s_new_token, k3s_joins: !k3s_is_restore_server, k3s_join_url: k3s_restored_url,
+    k3s_starts_etcd: k3s_is_restore_server && k3s_restore_kind === 'etcd', k3s_wanted_config
+  }) %>
+# The URL that a node joins after the restore, if it is new or its server is lost.
+k3s_restored_url: "<%= kube_endpoint_server === null ? k3s_url : kube_is_server ? k3s_rejoin_url : k3sUrl(k3s_restored_address, api_port) %>"
+k3s_restored_address: <%= kube_addresses[k3s_restore_api_host].split(',')[0] %>
+k3s_joins_lost_server: <%= k3sJoinsLostServer(facts.k3s, k3s_restored_names, k3s_former_addresses) %>
+k3s_restored_names: <%= [...k3s_restore_servers.flatMap(host => kube_server_names[host]), ...k3sNodeAddresses(k3s_restore_servers, hostvars)] %>
+k3s_former_addresses: <%= [...k3s_lost.flatMap(host => kube_server_names[host]), ...k3s_restore_manifest?.origin?.addresses ?? []] %>
+
 # Restoring from a backup.
 k3s_backup_path: >-
   <%= backup === null ? '' : kubeOptionPath(backup, vars.inventory_dir) %>
@@ -71,25 +89,27 @@ k3s_current_token: <%= k3sPresentToken({ k3s_restore_resumes, hostvars, k3s_rest
 k3s_kept_token: <%= k3s_config_dir %>/.tsplay-restore-token
 k3s_restore_changes_ca: >-
   <%= k3s_restore_token !== null && k3s_current_token !== null && k3s_restore_token.split('::')[0] !== k3s_current_token.split('::')[0] %>
-k3s_token_changes: <%= k3sTokenChanges({ k3s_restore_token, k3s_current_token, k3s_servers, hostvars }) %>
+k3s_token_changes: <%= k3sTokenChanges({ k3s_restore_token, k3s_current_token, k3s_servers, hostvars }, vars.k3s_agent_file?.text) %>
 # Use the restored server's own address, because the cluster endpoint may route to a server that is down.
-k3s_rejoin_url: <%= k3sUrl(kube_addresses[k3s_restore_server], k3s_listen_port) %>
+k3s_rejoin_url: <%= k3sUrl(k3sCertifiedAddress(kube_addresses[k3s_restore_server], k3s_restore_server, hostvars), k3s_listen_port) %>
 k3s_rejoin_problem: <%= k3sRejoinProblem({ facts, inventory_hostname, k3s_restore_server, kube_server_names }) %>
 k3s_rejoin_file: <%= k3s_config_dir %>/config.yaml.d/99-tsplay-rejoin.yaml
 
-k3s_restored_nodes: <%= k3sRestoredNodes(vars.k3s_nodes_after, k3s_nodes.filter(host => !k3s_lost.includes(host)), hostvars) %>
+k3s_restored_nodes: <%= k3sRestoredNodes(vars.k3s_nodes_after, kube_inventory_hosts.filter(host => !k3s_lost.includes(host.name)), hostvars) %>
 k3s_stale_nodes: <%= k3s_restored_nodes.stale %>
 k3s_deletes_stale: <%= delete_stale && k3s_restored_nodes.is_certain %>
 
 # Messages.
 k3s_restore_roles_problem: >-
   <%= k3sRestoreRolesProblem({ k3s_restore_server, k3s_restore_api_host, k3s_restore_kind, k3s_servers, hostvars }) %>
-k3s_backup_problem: <%= k3sBackupProblem({ k3s_restore_manifest, cluster_context, k3s_backup_damaged, k3s_servers, k3s_restore_target, other_cluster }) %>
+k3s_backup_problem: <%= k3sBackupProblem({ k3s_restore_manifest, cluster_context, k3s_backup_damaged, k3s_servers, k3s_restore_target, other_cluster }, k3s_fits_backup) %>
+# Empty servers have nothing to lose, and a node with the CA of the backup shows that this is its cluster.
+k3s_fits_backup: <%= kubeServersAreEmpty(kube_spec, kube_state) || kubeHasBackupCa(k3s_backup_path, k3s_nodes, hostvars) %>
 k3s_restore_target: <%= kubeBackupOrigin(facts.k3s.cluster, { ansible_inventory_sources, kube_servers, kube_addresses }) %>
 k3s_restore_report: >-
   <%= k3sRestoreReport({
     from, k3s_restore_time, k3s_stale_nodes, delete_stale: k3s_deletes_stale, k3s_restore_token, k3s_token_given, token, k3s_server_data_dir,
-    k3s_restore_server, k3s_restore_release, k3s_version
+    k3s_restore_server, k3s_restore_release, k3s_version, k3s_has_new_servers
   }) %>
 # The tokens that the servers had before the restore.
 k3s_replaced_tokens: <%= k3sReplacedTokens({ k3s_current_token, k3s_servers, hostvars }) %>

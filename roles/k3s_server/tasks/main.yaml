@@ -1,10 +1,10 @@
 # Creates the cluster, joins a server, or updates one. k3s joins by itself when it starts with `token` and `server` in its config.yaml.
 # vars/main.yaml builds that file as k3s_config.
 
-# An empty first server with cluster-init creates a new cluster, even if the other servers already form one.
+# A play without the survey does not know that the other servers have a cluster, so its empty first server would not join.
 - name: Check that the server would not create a second cluster
   assert:
-    that: "!k3s_is_first_server || facts.k3s.role === 'server' || kube_running_servers.length === 0"
+    that: "k3s_joins || k3s_external_database || facts.k3s.role === 'server' || kube_running_servers.length === 0"
     fail_msg: >-
       <%= inventory_hostname %> is new and the first server of the inventory, so it would create a second cluster next to
       <%= kube_running_servers.join(', ') %>: list an existing server first

@@ -1,5 +1,6 @@
 import { pure } from 'tsplay'
 import type { ServiceFile } from 'tsplay/roles/k3s_cluster/lib/types.js'
+import { type ServerAnswer, viewCluster } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
 import { dueOf } from '../lib/change.js'
 
 type Compared = { readonly results?: readonly { item: ServiceFile; differs?: string | null }[] }
@@ -29,3 +30,10 @@ export const k3sHasDifferences = pure(({ results = [] }: Compared): boolean =>
 )
 
 export const k3sDue = pure(dueOf)
+
+/** Whether etcd is known to have no member of this node. */
+export const k3sLacksMember = pure(
+  (answer: ServerAnswer & { answered: boolean }, node: string): boolean =>
+    answer.answered &&
+    !viewCluster(new Map([['', answer]]), []).nodes.some(({ name, etcd }) => etcd && name === node),
+)

@@ -1,5 +1,6 @@
 import { commandText } from 'tsplay/kit'
 import { settingChanges, showValue } from 'tsplay/roles/k3s_cluster/lib/installation/changes.js'
+import { mustMatch } from 'tsplay/roles/k3s_upgrade/lib/matching-settings.js'
 import { rollbackProblem } from 'tsplay/roles/k3s_upgrade/lib/rollback.js'
 import type { Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { managers, policyAdvice } from 'tsplay/roles/kube_node/lib/manager-policies.js'
@@ -25,6 +26,8 @@ export interface Found {
   readonly files: readonly string[]
   /** Whether the API answers, and lacks the node. */
   readonly unregistered: boolean
+  /** Whether the installed server has lost its data or its etcd member. */
+  readonly rejoins?: boolean
   /** Whether the real run starts the service before the plan. Only check mode sets it. */
   readonly started?: boolean
   /** What cgroup_driver has postponed: a `restart` of the runtime, or a change that stops the `pods`. */
@@ -39,6 +42,8 @@ export interface Wanted {
   readonly settings: Effective | null
   /** Whether a new host creates the cluster. */
   readonly creates: boolean
+  /** Whether servers join through a load balancer or a virtual address. */
+  readonly sharesEndpoint?: boolean
   readonly etcd: boolean
   readonly withoutNetwork: boolean
   /** Whether an upgrade copies a SQLite database first. */
@@ -103,6 +108,21 @@ function managerAdvice(settings: readonly Setting[]): string[] {
   })
 }
 
+/** The first name of the certificate is `api_endpoint`. */
+const movesEndpoint = ({ name, before, after }: Setting): boolean =>
+  name === 'tls-san' && before?.split(', ')[0] !== after?.split(', ')[0]
+
+const kubeconfigAdvice = ({ managed }: Installation, settings: readonly Setting[]): string[] =>
+  managed && settings.some(movesEndpoint)
+    ? [`the API gets a new address: run ${commandText('kubeconfig')} afterwards`]
+    : []
+
+/** Whether a new server needs this setting on the server that it joins. */
+const precedesJoins = (setting: Setting, { sharesEndpoint = false }: Wanted): boolean =>
+  mustMatch(setting.name) ||
+  /-port$|^bind-address$/.test(setting.name) ||
+  (sharesEndpoint && movesEndpoint(setting))
+
 /** Decides what k3s needs on a host. */
 export function dueOf(found: Found, wanted: Wanted): Due {
   const { actual, service, runtime } = found
@@ -114,6 +134,7 @@ export function dueOf(found: Found, wanted: Wanted): Due {
       start: 'start',
       change: { ...base, action: wanted.creates ? 'create' : 'join', note: wanted.release },
     }
+  if (found.rejoins) return { start: 'restart', change: { ...base, action: 'join', note: wanted.release } }
 
   const upgrades = release !== undefined && (from !== release.to || actual.installed !== release.to)
   // A node of another installer has no record of its loaded files. That is no reason for an upgrade to restart it.
@@ -149,7 +170,12 @@ export function dueOf(found: Found, wanted: Wanted): Due {
     ...base,
     settings,
     warning,
-    advice: [rebootAdvice(settings) ?? [], managerAdvice(settings)].flat().join('; ') || undefined,
+    advice:
+      [rebootAdvice(settings) ?? [], managerAdvice(settings), kubeconfigAdvice(actual, settings)]
+        .flat()
+        .join('; ') || undefined,
+    ...(actual.role === 'server' &&
+      settings.some((each) => precedesJoins(each, wanted)) && { precedesJoins: true }),
   }
   if (!restarts || !(isActive || actual.service === 'activating'))
     return { start: 'start', change: { ...described, action: 'start' } }

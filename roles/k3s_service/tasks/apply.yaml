@@ -18,6 +18,11 @@
   include_tasks: configure.yaml
   when: "!k3s_keeps_files"
 
+# config.yaml comes first: without data and without `server`, k3s would create a cluster.
+- name: Give up the data of a removed member
+  include_tasks: rejoin.yaml
+  when: k3s_found.rejoins && !ansible_check_mode
+
 - name: Switch to the wanted binary, and start or restart k3s
   include_tasks: restart.yaml
   when: k3s_due.start !== null

@@ -7,8 +7,12 @@
     msg: >-
       nothing responds at <%= k3s_joined_at.join(':') %>, where <%= inventory_hostname %> joins the cluster, so its k3s was not started.
       If this is api_endpoint (<%= api_endpoint %>), start the load balancer or the virtual address first, or remove api_endpoint:
-      nodes then join through the first server. If this is a server, check that k3s runs there and that no firewall blocks the port
+      nodes then join through a server. If this is a server, check that k3s runs there and that no firewall blocks the port
   when: k3s_joined_at !== null && k3s_is_first_start && !ansible_check_mode
+
+- name: Remove the former nodes of reinstalled hosts
+  include_tasks: replace.yaml
+  when: k3s_replaced_nodes.length > 0 && !ansible_check_mode
 
 # kube_rolling runs apply.yaml of this role.
 - name: Apply the change as a rolling step, and wait until the node is Ready
@@ -17,7 +21,7 @@
     kube_change: <%= k3s_due.change %>
     kube_apply: { role: k3s_service, tasks: apply }
     kube_undo: { role: k3s_service, tasks: failed }
-    kube_checkpoint: "<%= facts.k3s.role === null ? null : k3sCheckpoint(k3s_layout, facts.k3s, k3s_loaded_lines, k3s_due.change) %>"
+    kube_checkpoint: "<%= facts.k3s.role === null || k3s_found.rejoins ? null : k3sCheckpoint(k3s_layout, facts.k3s, k3s_loaded_lines, k3s_due.change) %>"
     kube_since: "<%= k3s_due.start === null || (vars.k3s_started_early && facts.k3s.role === null) ? null : vars.k3s_started.began ?? null %>"
 
 # Do this before recording Ready, so that the next run repeats both steps if this one is interrupted in between.

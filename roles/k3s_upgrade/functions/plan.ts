@@ -49,13 +49,15 @@ export const k3sJoinPhases = pure(
     spec: Spec,
     state: State,
     hosts: Hosts,
-    hostvars: HostVars<Pick<K3sVariables, 'k3s_release' | 'k3s_awaits_network'>>,
+    hostvars: HostVars<
+      Pick<K3sVariables, 'k3s_release' | 'k3s_awaits_network'> & Partial<Pick<K3sVariables, 'k3s_rejoins'>>
+    >,
   ): Phase[] => {
     const changeOf = (host: string): Change => {
       const { k3s_release: to, k3s_awaits_network: withoutNetwork } = hostvars[host]!
       const { role, running, release: from } = state.hosts[host]!
       const base = { host, withoutNetwork, release: to === null ? undefined : { from: role && from, to } }
-      if (role === null) return { ...base, action: 'join', note: to }
+      if (role === null || hostvars[host]!.k3s_rejoins) return { ...base, action: 'join', note: to }
       return {
         ...base,
         action: running ? 'restart' : 'start',

@@ -2,7 +2,6 @@ import { pure } from 'tsplay'
 import { commandText, type Reason, wrongSetting } from 'tsplay/kit'
 import type { Variables as K3sVariables } from 'tsplay/roles/k3s_cluster/interface.js'
 import type { HostFacts, ServerRelease } from 'tsplay/roles/k3s_cluster/lib/types.js'
-import type { KnownNode } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
 import type { Hosts, HostVars, Settings, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { Installation } from 'tsplay/roles/kube_ownership/lib/k3s/read.js'
 import { neededKubeletArgs } from '../lib/cgroup-v1.js'
@@ -75,12 +74,6 @@ export const k3sUpgradeSettings = pure(
       ...(running ? { running } : {}),
     }
   },
-)
-
-/** Returns the etcd member with this name or address, or null if there is none. */
-export const k3sMemberAt = pure(
-  (nodes: readonly KnownNode[], name: string, address: string): Text =>
-    nodes.find((node) => node.etcd && (node.name === name || node.addresses.includes(address)))?.name ?? null,
 )
 
 /** Compares two tokens. `given` may be just the password, or the full K10<CA hash>::server:<password>. */

@@ -25,6 +25,9 @@ const criticalSettings: Readonly<Record<string, string>> = {
   'supervisor-metrics': 'false',
 }
 
+export const mustMatch = (name: string): boolean =>
+  name === 'disable' || Object.hasOwn(criticalSettings, name)
+
 /** Settings that cannot change after the cluster is created. */
 const immutableSettings = ['cluster-cidr', 'service-cidr', 'cluster-domain']
 

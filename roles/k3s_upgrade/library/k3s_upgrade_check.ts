@@ -26,21 +26,12 @@ const args = z.strictObject({
     })
     .describe('The node to check.'),
   place: z
-    .strictObject({
-      installed: z.enum(['server', 'agent']).nullable().describe('What is installed; null if k3s is not.'),
+    .object({
       running: bool.describe('Whether k3s runs.'),
-      first: bool.describe('Whether it is the first server of the inventory.'),
-      running_servers: z.array(name).describe('Other running servers.'),
-      cluster_nodes: z.array(name).describe('Names of the existing nodes.'),
-      node: name.nullable().describe('Name of the node; null if the host runs no agent.'),
-      member: name
-        .nullable()
-        .default(null)
-        .describe('The etcd member with the name or the address of this host.'),
       node_id: bool.default(false).describe('`with-node-id`'),
     })
     .optional()
-    .describe('The current state of the host, and its role in the cluster.'),
+    .describe('The current state of the host.'),
   servers: z
     .array(z.strictObject({ name, from: release, to: text }))
     .describe('All servers of the cluster, with their releases before and after the change.'),
@@ -75,13 +66,6 @@ const args = z.strictObject({
   problems: z.array(reason).default([]).describe('Problems that earlier tasks have found.'),
 })
 
-const placeOf = ({
-  running_servers: runningServers,
-  cluster_nodes: clusterNodes,
-  node_id: nodeId,
-  ...place
-}: NonNullable<z.output<typeof args>['place']>) => ({ ...place, runningServers, clusterNodes, nodeId })
-
 export const k3sUpgradeCheckModule = defineControl({
   name: 'k3s_upgrade_check',
   doc: {
@@ -99,7 +83,7 @@ export const k3sUpgradeCheckModule = defineControl({
     const found = checkChange({
       ...rest,
       node: { ...node, kubeletArgs },
-      place: place && placeOf(place),
+      place: place && { running: place.running, nodeId: place.node_id },
     })
     const all = new Map([...problems, ...found.problems].map((problem) => [problemText(problem), problem]))
     if (all.size > 0)

@@ -36,7 +36,7 @@
 - name: Validate the release and configuration changes
   k3s_upgrade_check:
     node: <%= k3s_upgrade_node %>
-    place: <%= k3s_upgrade_membership %>
+    place: { running: "<%= facts.k3s.service === 'active' %>", node_id: "<%= k3s_settings['with-node-id'] === true %>" }
     servers: "<%= [...k3s_server_releases, ...k3s_other_releases] %>"
     settings: "<%= kube_is_server && !k3s_keeps_settings ? vars.k3s_upgrade_settings : omit %>"
     encryption: <%= ['on', 'off'].find(state => state === k3s_secrets_encryption_state) ?? 'none' %>

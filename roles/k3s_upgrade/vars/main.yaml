@@ -1,5 +1,5 @@
 # A server whose API is expected to respond, or null if no cluster can be running.
-k3s_api_host: <%= k3sUpgradeApiHost({ k3s_api_servers, ansible_play_hosts, ansible_play_hosts_all, hostvars }) %>
+k3s_api_host: <%= kube_api_host ?? k3sUpgradeApiHost({ k3s_api_servers, ansible_play_hosts, ansible_play_hosts_all, hostvars }) %>
 # The server to read the cluster's settings from, even if all servers are stopped.
 k3s_settings_host: >-
   <%= k3s_api_host ?? k3s_api_servers.find(host => ansible_play_hosts.includes(host) && hostvars[host].facts.k3s.role === 'server') ?? null %>
@@ -48,16 +48,6 @@ k3s_upgrade_settings: >-
 k3s_may_lose_settings: >-
   <%= facts.k3s.role === (kube_is_server ? 'server' : 'agent') && !k3s_keeps_settings && !k3s_is_known_agent %>
 k3s_is_known_agent: <%= !kube_is_server && facts.k3s.managed && facts.k3s.node === k3s_node_name %>
-
-k3s_upgrade_membership:
-  installed: <%= facts.k3s.role %>
-  running: <%= facts.k3s.service === 'active' %>
-  first: <%= k3s_is_first_server %>
-  running_servers: <%= kube_running_servers %>
-  cluster_nodes: "<%= inventory_hostname === kube_api_host ? [] : kube_known_nodes.map(node => node.name) %>"
-  node: "<%= k3s_is_node ? k3s_node_name : null %>"
-  member: <%= k3sMemberAt(kube_known_nodes, k3s_node_name, kube_addresses[inventory_hostname]) %>
-  node_id: <%= k3s_settings['with-node-id'] === true %>
 
 k3s_server_token_text: <%= vars.k3s_tokens?.results?.[0]?.text?.trim() ?? null %>
 k3s_token_problems: >-

@@ -3,13 +3,25 @@ import type { Hosts, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { Phase, Request } from 'tsplay/roles/kube_state/lib/request.js'
 
 /** Returns the changes of a restore. `time` is that of the data, if it is known. */
-export const kubeRestoreRequest = pure((servers: Hosts, agents: Hosts, time: Text): Request => {
-  const warning = `all changes to the cluster since ${time ?? 'the other servers were lost'} are lost`
-  const phase = (action: 'stop' | 'restore' | 'start', hosts: Hosts): Phase => ({
-    name: `restore-${action}`,
-    changes: hosts.map((host) => ({ host, action, warning, exempt: 'the cluster is down' })),
-  })
-  return {
-    phases: [phase('stop', [...agents, ...servers]), phase('restore', servers), phase('start', agents)],
-  }
-})
+export const kubeRestoreRequest = pure(
+  (servers: Hosts, agents: Hosts, time: Text, empty: Hosts = []): Request => {
+    const warning = `all changes to the cluster since ${time ?? 'the other servers were lost'} are lost`
+    const phase = (action: 'stop' | 'restore' | 'start', hosts: Hosts): Phase => ({
+      name: `restore-${action}`,
+      changes: hosts.map((host) => ({
+        host,
+        action,
+        warning,
+        exempt: 'the cluster is down',
+        ...(empty.includes(host) && { note: 'a new installation' }),
+      })),
+    })
+    return {
+      phases: [
+        phase('stop', [...agents, ...servers.filter((host) => !empty.includes(host))]),
+        phase('restore', servers),
+        phase('start', agents),
+      ],
+    }
+  },
+)

@@ -1,4 +1,6 @@
 import { commandLine, optionText, type Problem, wrongSetting } from 'tsplay/kit'
+import { kubeHasBackupCa } from 'tsplay/roles/kube_backup/functions/members.js'
+import type { Hosts, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { backupAt, backupsIn, backupTable, shortPath } from '../lib/list.js'
 
 export function kubeBackupList(directory: string) {
@@ -36,4 +38,14 @@ export function kubeMissingBackup(given: string | null, directory: string): Prob
       ? [`For the newest snapshot on the servers, add ${optionText('snapshot', 'latest')}`]
       : []),
   )
+}
+
+/** Returns the newest backup with the CA of one of the hosts, or null. */
+export function kubeNewestBackup(
+  directory: string,
+  hosts: Hosts,
+  hostvars: Parameters<typeof kubeHasBackupCa>[2],
+): Text {
+  const newest = backupsIn(directory).find(({ path }) => kubeHasBackupCa(path, hosts, hostvars))
+  return newest ? shortPath(newest.path) : null
 }

@@ -24,7 +24,7 @@ export const kubeUrl = pure((input: { api_endpoint: string; api_port: number }) 
 )
 
 /** The groups that the playbooks create during a run. */
-const runGroup = /^(kube_(spare|join|leave|stay|idle|removes|hands_over)|k3s_new_cluster)$/
+const runGroup = /^(kube_(spare|join|leave|stay|idle|removes|hands_over|rebuilt)|k3s_new_cluster)$/
 
 /** Returns the part of a node's record that says where its host is. */
 export const kubeOrigin = pure(

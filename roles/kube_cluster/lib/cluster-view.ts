@@ -7,6 +7,8 @@ export interface KnownNode {
   readonly name: string
   readonly cordoned: boolean
   readonly ready: boolean
+  /** Set if its kubelet has stopped reporting. A node that reports a fault is only not Ready. */
+  readonly silent?: boolean | undefined
   /** Whether it is a voting etcd member. */
   readonly voter: boolean
   /** Whether it runs the API server, etcd, or both. */

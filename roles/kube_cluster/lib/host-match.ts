@@ -26,6 +26,7 @@ export interface Registered {
   readonly addresses: readonly string[]
   readonly machine?: string | null | undefined
   readonly ready?: boolean
+  readonly etcd?: boolean
   /** Set for an etcd member without a Node object. */
   readonly member?: object | null
   /** The text of its record, which names the host that it has joined from. */
@@ -48,12 +49,17 @@ const rules: readonly ((host: InventoryHost, node: Registered, login?: Login) =>
   (host, node) => !host.identity && host.name.toLowerCase() === node.name,
   (host, node) =>
     (!host.identity || (!!node.member && host.server && host.identity.joined)) && sharesAddress(host, node),
-  // A reinstalled host takes the place of its former node. A working node elsewhere only has the same host name.
-  (host, node) => host.identity?.joined === false && host.name.toLowerCase() === node.name,
-  (host, node) =>
+  // A reinstalled host takes the place of its former node. Any machine can have the name, so that alone is no match.
+  (host, node, login) =>
     host.identity?.joined === false &&
-    host.identity.node === node.name &&
-    (!node.ready || sharesAddress(host, node)),
+    [host.identity.node, host.name.toLowerCase()].includes(node.name) &&
+    (sharesAddress(host, node) || host.name === login?.host || host.addresses.includes(login?.address ?? '')),
+  // A server with a new name cannot join while etcd has its former member.
+  (host, node, login) =>
+    host.identity?.joined === false &&
+    host.server &&
+    node.etcd === true &&
+    (sharesAddress(host, node) || (!node.ready && host.name === login?.host)),
 ]
 
 /** Returns the recorded host of each node. A host with two nodes, as after a change of its name, identifies neither. */
@@ -74,7 +80,7 @@ export function matchHosts<Node extends Registered>(
 ): (Node & { readonly host: string | null })[] {
   const free = new Set(hosts)
   const matches = new Map<Node, string>()
-  const logins = loginsOf(hosts.every(({ identity }) => identity) ? [] : nodes)
+  const logins = loginsOf(hosts.every(({ identity }) => identity?.joined) ? [] : nodes)
   for (const rule of rules)
     for (const node of nodes.filter((each) => !matches.has(each)))
       for (const host of free) {

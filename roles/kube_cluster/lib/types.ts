@@ -117,7 +117,15 @@ export interface Removal {
 
 /** A server's result from the distribution's `nodes` step. */
 export interface ClusterInfo {
-  readonly nodes?: readonly { readonly name: string }[]
+  readonly nodes?: readonly {
+    readonly name: string
+    readonly etcd?: boolean
+    readonly record?: string | undefined
+  }[]
+  /** Set if the request for the nodes has failed. */
+  readonly down?: boolean
+  /** The voters that its etcd lists while that has no leader, by the names of their nodes. */
+  readonly leaderless?: readonly { readonly name: string; readonly address: string }[]
   readonly answered?: boolean
   /** Whether it listed the nodes, even if it could not list the etcd members. */
   readonly responds?: boolean

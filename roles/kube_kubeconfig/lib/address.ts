@@ -1,7 +1,7 @@
 type Fields = Readonly<Record<string, unknown>>
 
 /** Both distributions put this name into the certificate of each API server. */
-const serverName = 'kubernetes'
+export const serverName = 'kubernetes'
 
 /**
  * Returns a cluster's entry with its address, and whether that is the user's own.

@@ -1,7 +1,7 @@
 import { X509Certificate } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
 import { type Identity, isSameCluster, readIdentity } from 'tsplay/roles/kube_cluster/lib/identity.js'
-import { withAddress } from './address.js'
+import { serverName, withAddress } from './address.js'
 
 type Fields = Readonly<Record<string, unknown>>
 
@@ -26,6 +26,8 @@ export interface ClusterAccess {
   readonly server: string
   /** The user's own URL for it, or `default` to drop an earlier one. */
   readonly via?: string | null | undefined
+  /** Whether the certificate of the server may lack its address. */
+  readonly substitute?: boolean
   /** The kubeconfig of a server. */
   readonly admin: Kubeconfig
   /** The text of the server's `formerCasFile`. */
@@ -170,7 +172,11 @@ export function addCluster(existing: Kubeconfig, access: ClusterAccess): Additio
   // Keep the fields that the user has added to this cluster's entries, such as proxy-url and namespace.
   const kept = (kind: Kind, entry: string) =>
     owner === 'other' ? undefined : fieldsOf(existing, kind, entry)
-  const entry = { ...kept('cluster', name), ...inlineDataOf(admin, 'cluster') }
+  const entry = {
+    ...(access.substitute && { 'tls-server-name': serverName }),
+    ...kept('cluster', name),
+    ...inlineDataOf(admin, 'cluster'),
+  }
   const hadOwn = extensionOf(entry, clusterExtension)?.endpoint !== undefined
   const { cluster, isOwn } = withAddress(entry, server, access.via, hadOwn)
   const extension = {

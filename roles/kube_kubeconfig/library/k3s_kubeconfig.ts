@@ -30,6 +30,9 @@ export const k3sKubeconfigModule = defineControl({
       .nullable()
       .default(null)
       .describe('Another URL that leads there. The entry keeps it until this is `default`.'),
+    substitute: bool
+      .default(false)
+      .describe('Whether `server` stands for one that is down. Its certificate may lack that address.'),
     admin: kubeconfig.describe('The kubeconfig of a server (/etc/rancher/k3s/k3s.yaml).'),
     person: z
       .strictObject({

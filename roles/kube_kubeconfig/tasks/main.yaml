@@ -18,13 +18,14 @@
     - name: Merge the cluster into the kubeconfig
       k3s_kubeconfig:
         name: <%= cluster_context %>
-        server: <%= vars.k3s_url ?? kubeUrl({ api_endpoint, api_port }) %>
+        server: <%= vars.k3s_client_url ?? vars.k3s_url ?? kubeUrl({ api_endpoint, api_port }) %>
         admin: <%= fromYaml(k3s_admin_file.text) %>
         former_cas: <%= k3s_former_cas.stdout %>
         person: <%= vars.k3s_kubeconfig_person ?? null %>
         present: <%= k3s_kubeconfig_old %>
         use: <%= use_context %>
         replace: <%= replace_context %>
+        substitute: <%= Boolean(vars.k3s_client_url) %>
         via: <%= vars.kubeconfig_server ?? null %>
       no_log: true
       register: k3s_kubeconfig_new
@@ -34,3 +35,7 @@
 
     - import_tasks: print.yaml
       when: kube_prints_kubeconfig
+
+- name: Name the server of the kubeconfig
+  debug: { msg: "<%= kube_endpoint_server %> did not answer, so the kubeconfig has <%= vars.k3s_client_url %>" }
+  when: Boolean(vars.k3s_client_url) && k3s_kubeconfig_new.context !== undefined && !k3s_kubeconfig_new.via

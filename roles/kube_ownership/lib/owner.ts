@@ -1,4 +1,3 @@
-import { commandText } from 'tsplay/kit'
 import { endpointOf } from 'tsplay/roles/kube_cluster/lib/address.js'
 import type { HostIdentity } from 'tsplay/roles/kube_cluster/lib/host-match.js'
 import { type Identity, isSameCluster } from 'tsplay/roles/kube_cluster/lib/identity.js'
@@ -18,6 +17,8 @@ export interface Owner {
   readonly cluster: Identity | null
   /** Whether a playbook may wipe the host without confirmation: it belongs to this cluster, or has only tsplay's leftovers. */
   readonly removable: boolean
+  /** Set for `other` if all servers of the inventory are empty. */
+  readonly orphaned?: true
 }
 
 /** The cluster of an inventory. */
@@ -107,10 +108,13 @@ export function ownerOf(name: string, host: Installations | null, targetCluster:
   const foreignMessage = `${name} belongs to another cluster, so it is left alone`
   if (first !== undefined) return notOwned('other', `${foreignMessage}: its CA is not that of ${first.name}`)
   if (targetCluster.complete)
-    return notOwned(
-      'other',
-      `${foreignMessage}: the servers of the inventory are empty (to restore a backup on them, first run ${commandText('cluster')} with --limit for the servers)`,
-    )
+    return {
+      ...notOwned(
+        'other',
+        `${name} has a cluster, so it is left alone: the servers of the inventory are empty`,
+      ),
+      orphaned: true,
+    }
   // With no server to compare against, a matching server URL is enough to manage the node, but not to wipe it.
   if (joins(host, targetCluster.distribution, targetCluster.endpoints)) return { ...member, removable: false }
   return notOwned(

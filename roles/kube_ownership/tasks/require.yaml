@@ -1,6 +1,3 @@
 - name: Check that the host belongs to this cluster
-  fail:
-    msg: <%= kube_owner.reason %>. Nothing was changed
-    remedies:
-      - <%= kube_owner_advice[kube_owner.state] %>
+  fail: { problems: ['<%= kubeOwnerProblem(kube_owner) %>'] }
   when: kube_is_foreign && !(vars.kube_restores === true && vars.kube_awaits_restore)

@@ -64,10 +64,20 @@ export const memberBatches = (changes: readonly Change[]): (readonly Change[])[]
     ? [changes]
     : changes.map((change) => [change])
 
-/** Stopped etcd members come first, because the others need them to restart. New servers join a cluster that has the new settings. */
-function serverOrder({ lostMembers }: Cluster, changes: readonly Change[]): Change[] {
-  const rank = ({ host, action }: Change): number =>
-    action === 'create' || lostMembers.some((member) => member.host === host) ? 0 : action === 'join' ? 2 : 1
+/** Whether etcd lacks a member, so that a join makes the restarts safer. Otherwise new servers join a cluster that has the new settings. */
+function joinsFirst({ assessment, formerNode }: Cluster, changes: readonly Change[]): boolean {
+  const count = assessment.members?.length ?? 0
+  if (count === 0 || changes.some(({ precedesJoins }) => precedesJoins)) return false
+  return count === 1 || count % 2 === 0 || changes.some(formerNode)
+}
+
+/** Stopped etcd members come first, because the others need them to restart or to join. */
+function serverOrder(cluster: Cluster, changes: readonly Change[]): Change[] {
+  const joinRank = joinsFirst(cluster, changes) ? 1 : 3
+  const rank = ({ host, action }: Change): number => {
+    if (action === 'join') return joinRank
+    return action === 'create' || cluster.lostMembers.some((member) => member.host === host) ? 0 : 2
+  }
   return changes.toSorted((a, b) => rank(a) - rank(b))
 }
 

@@ -1,5 +1,6 @@
 import type { ClusterNode } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
 import { membersOf } from 'tsplay/roles/kube_cluster/lib/quorum.js'
+import { type Assessment, assess, type Machine } from 'tsplay/roles/kube_state/lib/assessment.js'
 import type { Change } from 'tsplay/roles/kube_state/lib/request.js'
 import type { NodeSpec, Spec } from 'tsplay/roles/kube_state/lib/spec.js'
 import type { Absence, State } from 'tsplay/roles/kube_state/lib/state.js'
@@ -8,6 +9,7 @@ import type { Absence, State } from 'tsplay/roles/kube_state/lib/state.js'
 export interface Cluster {
   readonly spec: Spec
   readonly state: State
+  readonly assessment: Assessment
   /** The etcd members that will not work without a repair. A member that is only not Ready may recover by itself. */
   readonly lostMembers: readonly ClusterNode[]
   /** The number of etcd members, or of the hosts that should be members if that is larger. */
@@ -17,6 +19,9 @@ export interface Cluster {
   readonly skipped: readonly Absence[]
   /** The skipped agents that may be nodes, and are not Ready. */
   readonly skippedDown: readonly Absence[]
+  machineOf(host: string): Machine | undefined
+  /** Returns the node that the join of a reinstalled host replaces. */
+  formerNode(change: Change): ClusterNode | undefined
   specOf(host: string): NodeSpec | undefined
   /** Returns the node that has the name of the host's node. For an empty host, that is the node that it would replace. */
   nodeOf(host: string): ClusterNode | undefined
@@ -34,9 +39,17 @@ export function clusterOf(spec: Spec, state: State): Cluster {
   const { all, unhealthy } = membersOf(state.nodes)
   const skipped = (state.absent ?? []).filter((agent) => agent.skipped !== null)
   const idle = skipped.filter(({ host }) => !nodeOf(host)?.ready)
+  const assessment = assess(spec, state)
+  const machines = new Map(assessment.machines.map((machine) => [machine.host, machine]))
   return {
     spec,
     state,
+    assessment,
+    machineOf: (host) => machines.get(host),
+    formerNode: ({ host, action }) =>
+      action === 'join' && machines.get(host)?.condition === 'reinstalled'
+        ? machines.get(host)!.node!
+        : undefined,
     skipped,
     skippedDown: idle.filter(({ mayBeNode }) => mayBeNode),
     // A node stays Ready for a while after its service has stopped.

@@ -8,6 +8,7 @@ import { clusterOf } from './cluster.js'
 import { addressProblems } from './rules/addresses.js'
 import { approvalProblems } from './rules/approval.js'
 import { drainWarnings } from './rules/drains.js'
+import { awaitedNodes, joinProblems, rejoinLosses } from './rules/joins.js'
 import { outagesOf } from './rules/outages.js'
 import { ownershipProblems, roleProblems } from './rules/ownership.js'
 import { removalProblems, restartProblems } from './rules/quorum.js'
@@ -41,7 +42,9 @@ export interface Plan {
   /** Whether the API has answered. */
   readonly answers: boolean
   /** The parts of the state that the rules lack. The caller reads them, and plans again. */
-  readonly needs: readonly ('volumes' | 'pods' | 'metrics')[]
+  readonly needs: readonly ('volumes' | 'pods' | 'metrics' | 'silenced')[]
+  /** The nodes to wait for, for `silenced`. */
+  readonly awaited: readonly string[]
 }
 
 /** Applies every rule to the changes that an operation asks for. */
@@ -55,6 +58,7 @@ export function planOf(spec: Spec, state: State, request: Request): Plan {
     ...limitProblems(cluster, request),
     ...ownershipProblems(cluster, request),
     ...roleProblems(cluster, request),
+    ...joinProblems(cluster, request),
     ...addressProblems(cluster, request),
     ...restoreProblems(state, request),
     ...tokenProblems(state, request),
@@ -84,18 +88,22 @@ export function planOf(spec: Spec, state: State, request: Request): Plan {
           `these volumes are lost: ${volumes.lost.map(describeVolume).join(', ')}. Delete their PVCs afterwards, or their pods stay Pending`,
         ]
       : []
+  const rejoins = rejoinLosses(cluster, request)
   const unlocated = unlocatedWarnings(cluster, request)
   const warnings = [
     ...skippedWarnings(cluster, request),
     ...readinessWarnings(cluster, request),
     ...changes.flatMap(({ warning, advice }) => [warning ?? [], advice ?? []].flat()),
     ...losses,
+    ...rejoins,
     ...unlocated,
     ...drained.flatMap((turn) => drainWarnings(cluster, turn, request.force, request.forceDrain)),
     ...apiWarnings(cluster, request),
     ...reset.map((problem) => `forced: ${asProblem(problem).cause}`),
   ]
+  const awaited = awaitedNodes(cluster, request)
   const needs = [
+    ...(awaited.length > 0 ? (['silenced'] as const) : []),
     ...(state.volumes === undefined && needsVolumes(cluster, request) ? (['volumes'] as const) : []),
     ...(state.pods === undefined && drained.length > 0 ? (['pods'] as const) : []),
     ...(state.metrics === undefined && nextMinor(cluster, request) ? (['metrics'] as const) : []),
@@ -110,6 +118,7 @@ export function planOf(spec: Spec, state: State, request: Request): Plan {
       ...agentOutages(cluster, request, batches),
       ...changes.flatMap(({ warning }) => warning ?? []),
       ...losses,
+      ...rejoins,
       ...unlocated,
     ],
     skips: skippedOf(cluster, request),
@@ -120,6 +129,7 @@ export function planOf(spec: Spec, state: State, request: Request): Plan {
     ),
     converges: request.converges === true,
     answers: state.answers.length > 0,
+    awaited,
     needs: state.answers.length > 0 ? needs : [],
   }
 }

@@ -1,8 +1,9 @@
+import type { ClusterNode } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
 import { cordonLabel } from 'tsplay/roles/kube_cluster/lib/marks.js'
 import { minorOf } from 'tsplay/roles/kube_cluster/lib/releases.js'
 import type { Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { PhaseName } from 'tsplay/roles/kube_state/lib/phase-names.js'
-import type { Change, Request } from 'tsplay/roles/kube_state/lib/request.js'
+import { type Change, changesOf, type Request } from 'tsplay/roles/kube_state/lib/request.js'
 import type { NodeSpec } from 'tsplay/roles/kube_state/lib/spec.js'
 import { agentLimit, batchesOf, memberBatches } from './batches.js'
 import type { Cluster } from './cluster.js'
@@ -28,6 +29,8 @@ export interface Turn {
   /** The server that waits for the node, with arguments of k8s_wait. */
   readonly wait: { readonly host: string; readonly until: Readonly<Record<string, unknown>> } | null
   readonly change: Change
+  /** The former nodes of reinstalled hosts, which leave before this join. */
+  readonly replaces?: readonly ClusterNode[]
 }
 
 export interface Batch {
@@ -48,7 +51,7 @@ export function schedule(cluster: Cluster, request: Request): Batch[] {
   const running = spec.nodes.filter(({ host, api }) => api && cluster.isRunning(host))
   // The API servers that are up at this point of the plan.
   const up = new Set((state.answers.length > 0 ? state.answers : running).map(({ host }) => host))
-  return request.phases.flatMap(({ name, changes }) => [
+  const batches = request.phases.flatMap(({ name, changes }): Batch[] => [
     ...batchesOf(
       cluster,
       changes.filter(({ member }) => !member),
@@ -66,6 +69,30 @@ export function schedule(cluster: Cluster, request: Request): Batch[] {
       turns: batch.map(memberTurn),
     })),
   ])
+  return withReplacements(cluster, request, batches)
+}
+
+/** etcd admits no member while another is down, so all former members leave before the first of these joins. */
+function withReplacements({ formerNode, specOf }: Cluster, request: Request, batches: Batch[]): Batch[] {
+  const former = changesOf(request).flatMap((change) => formerNode(change) ?? [])
+  if (former.length === 0) return batches
+  const first = batches
+    .flatMap(({ turns }) => turns)
+    .find(({ host, action, change }) => action === 'join' && (specOf(host)?.etcd || formerNode(change)?.etcd))
+  const complete = (turn: Turn): Turn => {
+    const own = formerNode(turn.change)
+    const replaces = former.filter((node) => (node.etcd ? turn === first : node === own))
+    const note = [
+      turn.change.note,
+      `reinstalled: replaces its former ${own?.etcd ? 'node and etcd member' : 'node'}`,
+    ]
+    return {
+      ...turn,
+      ...(replaces.length > 0 && { replaces }),
+      ...(own && { change: { ...turn.change, note: note.filter(Boolean).join('; ') } }),
+    }
+  }
+  return batches.map(({ phase, turns }) => ({ phase, turns: turns.map(complete) }))
 }
 
 const memberTurn = (change: Change): Turn => ({

@@ -23,6 +23,7 @@ export const kubePlan = defineControl({
     request: typed<Request>('The changes, by phase: see `Request` in kube_state/lib/request.ts.'),
     absent: typed<State['absent']>('The agents that do not answer.').optional(),
     volumes: typed<State['volumes']>('The volumes of the cluster.').optional(),
+    silenced: typed<State['silenced']>('The nodes that have stopped reporting.').optional(),
     pods: typed<State['pods']>('The pods that hold up a drain.').optional(),
     metrics: typed<State['metrics']>('The metrics of the API servers.').optional(),
     discard_volumes: bool.default(false).describe('Accept the loss of volumes.'),
@@ -46,6 +47,7 @@ export const kubePlan = defineControl({
       request,
       absent,
       volumes,
+      silenced,
       pods,
       metrics,
       discard_volumes: discardVolumes,
@@ -60,6 +62,7 @@ export const kubePlan = defineControl({
       ...state,
       absent,
       volumes,
+      silenced,
       ...(stage === 'check' ? { pods: [], metrics: [] } : { pods, metrics }),
     }
     const plan = planOf(spec, known, {

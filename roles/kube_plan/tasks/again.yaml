@@ -1,3 +1,10 @@
+- name: Wait until the former nodes stop reporting
+  kube_silent_nodes: { nodes: <%= kube_plan.awaited %>, kubectl: <%= kube_kubectl %>, timeout: <%= vars.cluster_not_ready_timeout ?? 90 * cluster_timeout_factor %> }
+  delegate_to: <%= kube_api_host %>
+  run_once: true
+  when: kube_plan.needs.includes('silenced')
+  register: kube_silence
+
 - include_role: { name: kube_volumes }
   vars: { kube_volumes_host: <%= kube_api_host %> }
   when: kube_plan.needs.includes('volumes')
@@ -19,7 +26,7 @@
   register: kube_metric_list
 
 - name: Plan the changes, with volumes and pods
-  kube_plan: "<%= { ...kube_plan_arguments, volumes: vars.kube_volume_list?.volumes, pods: kube_pod_list.pods, metrics: kube_metrics } %>"
+  kube_plan: "<%= { ...kube_plan_arguments, volumes: vars.kube_volume_list?.volumes, pods: kube_pod_list.pods, metrics: kube_metrics, silenced: kube_silence.silent } %>"
   vars: { kube_metrics: "<%= (kube_metric_list.results ?? []).map(each => ({ host: each.item, text: each.stdout })) %>" }
   run_once: true
   any_errors_fatal: true

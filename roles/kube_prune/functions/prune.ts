@@ -2,12 +2,23 @@ import { pure } from 'tsplay'
 import { commandText } from 'tsplay/kit'
 import type { InventoryHost } from 'tsplay/roles/kube_cluster/lib/host-match.js'
 import type { Hosts } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Assessment } from 'tsplay/roles/kube_state/lib/assessment.js'
 import type { Results } from '../interface.js'
 import type { Departed } from '../lib/departures.js'
 
 /** Returns the nodes that leave before any other change. */
 export const kubeDeadNodes = pure(({ departed }: Results['kube_departures']): string[] =>
   departed.filter(({ ready }) => !ready).map(({ name }) => name),
+)
+
+/** Returns the Ready nodes without a host whose etcd member does not vote, or whose name a new host has. */
+export const kubeBlockingNodes = pure(({ unlisted, machines }: Assessment): string[] =>
+  unlisted
+    .filter(
+      ({ name, ready, etcd, voter }) =>
+        ready && ((etcd && !voter) || machines.some(({ node }) => node?.name === name)),
+    )
+    .map(({ name }) => name),
 )
 
 /** Returns the arguments of add_host that put the hosts of departed nodes back into their groups. A name that is in use is skipped. */

@@ -1,3 +1,14 @@
+# These nodes must leave before the joins, but they stay Ready for a while after their hosts have gone down.
+- name: Read the cluster once the dead nodes are NotReady
+  when: [toBool(vars.prune_nodes ?? false), kube_blocking_nodes.length > 0]
+  block:
+    - name: Wait until the former nodes stop reporting
+      kube_silent_nodes: { nodes: <%= kube_blocking_nodes %>, kubectl: <%= kube_kubectl %>, timeout: <%= vars.cluster_not_ready_timeout ?? 90 * cluster_timeout_factor %> }
+      delegate_to: <%= kube_api_host %>
+      run_once: true
+
+    - include_role: { name: kube_survey, tasks_from: api }
+
 - include_role: { name: kube_volumes }
   vars: { kube_volumes_host: <%= kube_api_host %> }
   when: kube_answers.length > 0 && kube_declared_sizes.length > 0

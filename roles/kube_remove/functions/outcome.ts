@@ -1,4 +1,5 @@
 import { pure } from 'tsplay'
+import { type Problem, refusal, withCode } from 'tsplay/kit'
 import { cordonLabel } from 'tsplay/roles/kube_cluster/lib/marks.js'
 import type { LeavingNode, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { isSeenDown } from 'tsplay/roles/kube_node/lib/readiness.js'
@@ -55,6 +56,22 @@ export const kubeFailedDrains = pure(
   },
 )
 
+const keptReasons = (lines: readonly string[]): string[] =>
+  lines.flatMap((line) => /^kept (.*)/.exec(line)?.[1] ?? [])
+
+/** Refuses a join if the removal of a former node has failed. */
+export const kubeKeptNodes = pure((lines: readonly string[]): Problem[] =>
+  keptReasons(lines).map((reason) =>
+    withCode(
+      'node-kept',
+      refusal(`the host cannot join, and keeps its data: kept ${reason}`, {
+        text: 'Find the cause',
+        command: 'status',
+      }),
+    ),
+  ),
+)
+
 /** Parses the output of a distribution's step `leave`, one line for each node. Check mode assumes that all nodes leave. */
 export const kubeRemovalOutcome = pure(
   (
@@ -68,7 +85,7 @@ export const kubeRemovalOutcome = pure(
     return {
       names,
       nodes: leave.filter(({ name }) => names.includes(name)),
-      reasons: lines.flatMap((line) => /^kept (.*)/.exec(line)?.[1] ?? []),
+      reasons: keptReasons(lines),
       uncordon: cordoned.filter((name) => !names.includes(name)),
     }
   },

@@ -2,13 +2,37 @@ import { pure } from 'tsplay'
 import type { ServerAnswer } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
 import type { ClusterInfo, Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { Results } from 'tsplay/roles/kube_distribution/interface.js'
+import type { Results as OwnershipResults } from 'tsplay/roles/kube_ownership/interface.js'
+import { isSuperseded, type Report } from '../lib/superseded.js'
 
 type Result = ClusterInfo & { readonly host: string }
 
 /** The result of a server that has answered. `item` is set if a host of the batch has asked it. */
 export type Answer = Omit<Result, 'nodes'> & ServerAnswer & { readonly item?: string }
 
-type Surveyed = HostVars<Partial<Pick<Results, 'kube_cluster_info'>>>
+type Surveyed = HostVars<
+  Partial<Pick<Results, 'kube_cluster_info'>> & {
+    kube_installation?: Partial<OwnershipResults['kube_installation']>
+  }
+>
+
+const membersText = ({ nodes = [] }: Result): string =>
+  nodes.flatMap(({ name, etcd }) => (etcd ? name : [])).join()
+
+/** Turns the answers of servers that the cluster has left behind into errors. */
+function withoutSuperseded(results: Result[], hostvars: Surveyed): Result[] {
+  const answers = results.filter(({ answered }) => answered)
+  if (new Set(answers.map(membersText)).size < 2) return results
+  const reportOf = ({ host, nodes = [] }: Result): Report => {
+    const { k3s, kubeadm } = hostvars[host]!.kube_installation ?? {}
+    return { node: k3s?.node ?? kubeadm?.node ?? undefined, nodes }
+  }
+  return results.map((result) =>
+    answers.some((other) => isSuperseded(reportOf(result), reportOf(other)))
+      ? { host: result.host, answered: false, error: 'it is no longer a member of the cluster' }
+      : result,
+  )
+}
 
 /** Returns the result of each server. `outside` has those of the servers that a host of the batch has asked, and `gone` the nodes that check mode has removed. */
 export const kubeQueryResults = pure(
@@ -18,11 +42,15 @@ export const kubeQueryResults = pure(
     outside?: { results?: readonly (ClusterInfo & { item: string })[] } | null,
     gone: readonly string[] = [],
   ): Result[] =>
-    servers.map((host) => {
-      const result = outside?.results?.find(({ item }) => item === host) ?? hostvars[host]!.kube_cluster_info
-      const nodes = gone.length > 0 && result?.nodes?.filter(({ name }) => !gone.includes(name))
-      return { ...result, ...(nodes && { nodes }), host }
-    }),
+    withoutSuperseded(
+      servers.map((host) => {
+        const result =
+          outside?.results?.find(({ item }) => item === host) ?? hostvars[host]!.kube_cluster_info
+        const nodes = gone.length > 0 && result?.nodes?.filter(({ name }) => !gone.includes(name))
+        return { ...result, ...(nodes && { nodes }), host }
+      }),
+      hostvars,
+    ),
 )
 
 /** Returns the results of the API servers that listed the nodes and the etcd members. */

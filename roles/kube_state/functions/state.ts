@@ -1,9 +1,12 @@
 import { pure } from 'tsplay'
 import type { Variables as ClusterVariables } from 'tsplay/roles/kube_cluster/interface.js'
+import { endpointOf } from 'tsplay/roles/kube_cluster/lib/address.js'
 import { type KnownNode, viewCluster } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
 import type { Hosts, HostVars, Installed } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Results as DistributionResults } from 'tsplay/roles/kube_distribution/interface.js'
 import type { Results as OwnershipResults } from 'tsplay/roles/kube_ownership/interface.js'
-import { readHosts } from 'tsplay/roles/kube_ownership/lib/installations.js'
+import { type Installations, readHosts } from 'tsplay/roles/kube_ownership/lib/installations.js'
+import { listOf } from 'tsplay/roles/kube_ownership/lib/k3s/settings.js'
 import { findCluster, identityOf } from 'tsplay/roles/kube_ownership/lib/owner.js'
 import type { Params } from '../interface.js'
 import type { Spec } from '../lib/spec.js'
@@ -13,13 +16,25 @@ interface SurveyedHost {
   facts: {
     hostname: string
     network?: { interfaces?: readonly { ipv4: string[]; ipv6: string[] }[] }
-  } & Partial<Record<Spec['distribution'], Installed & { holds_ports?: boolean; node_ip?: string | null }>>
+  } & Partial<
+    Record<
+      Spec['distribution'],
+      Installed & { holds_ports?: boolean; has_data?: boolean; node_ip?: string | null }
+    >
+  >
   kube_installation?: Partial<OwnershipResults['kube_installation']>
+  kube_cluster_info?: DistributionResults['kube_cluster_info']
   kube_node_name?: ClusterVariables['kube_node_name']
   kube_owner?: OwnershipResults['kube_owner']
   /** Set by cgroup_driver once it has stopped the service. */
   kube_drained_before?: Params['kube_drained_before']
 }
+
+const k3sState = ({ datastore, server, settings }: Installations['k3s']): Partial<HostState> => ({
+  hasMemberData: datastore === 'etcd',
+  joins: endpointOf(server)?.host,
+  apiNames: listOf(settings['tls-san']).map(String),
+})
 
 /** Builds the state from the results of the survey. */
 export const kubeState = pure(
@@ -50,12 +65,18 @@ export const kubeState = pure(
             foreign: owner?.state === 'other' || owner?.state === 'unreadable' ? owner.reason : null,
             ...(found?.empty_token && { emptyToken: found.empty_token }),
             ...(found?.restoring && { restoring: true }),
+            ...(owner?.orphaned && { orphaned: true }),
+            ...(found?.has_data && { hasMemberData: true }),
+            ...(spec.distribution === 'k3s' && installations && k3sState(installations.k3s)),
           },
         ]
       }),
     )
     const byHost = new Map(answers.map((answer) => [answer.host, answer]))
-    return { hosts, answers, nodes: viewCluster(byHost, inventoryHosts(spec, { hosts })).nodes }
+    const { nodes } = viewCluster(byHost, inventoryHosts(spec, { hosts }))
+    if (answers.length > 0) return { hosts, answers, nodes }
+    const leaderless = servers.map((host) => hostvars[host]!.kube_cluster_info?.leaderless).find(Boolean)
+    return { hosts, answers, nodes, ...(leaderless && { leaderless }) }
   },
 )
 

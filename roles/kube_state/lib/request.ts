@@ -29,6 +29,8 @@ export interface Change {
   /** Whether the node counts as Ready if it only lacks its network plugin. */
   readonly withoutNetwork?: boolean
   readonly release?: { readonly from: Release | null; readonly to: Release } | undefined
+  /** Set if a new server can join only after this change. */
+  readonly precedesJoins?: boolean
   /** The reason why the hosts change at the same time, without regard to the quorum and the zones. */
   readonly exempt?: string | undefined
   /** Makes the step conditional: "if it has the old token". */

@@ -1,7 +1,7 @@
 import type { Remedy } from 'tsplay/kit'
 import type { ClusterNode, ServerAnswer } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
 import type { HostIdentity, InventoryHost } from 'tsplay/roles/kube_cluster/lib/host-match.js'
-import type { EmptyToken, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { ClusterInfo, EmptyToken, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { NodeRelease } from 'tsplay/roles/kube_cluster/lib/version-skew.js'
 import type { Volume } from 'tsplay/roles/kube_volumes/lib/volumes.js'
 import type { Spec } from './spec.js'
@@ -24,6 +24,13 @@ export interface HostState {
   /** Set if an unfinished restore has begun to replace the data of this server. */
   readonly restoring?: boolean
   readonly emptyToken?: EmptyToken
+  /** Set for a node whose servers are all empty. */
+  readonly orphaned?: boolean
+  /** Whether it has the data of an etcd member. */
+  readonly hasMemberData?: boolean
+  /** With k3s: the address that it joins, and the extra names in the certificate of its API. */
+  readonly joins?: string | undefined
+  readonly apiNames?: readonly string[]
 }
 
 /** A pod that a drain cannot simply evict. */
@@ -59,14 +66,24 @@ export interface State {
   readonly answers: readonly (ServerAnswer & { readonly host: string })[]
   /** The nodes and the agentless servers of the first answer. */
   readonly nodes: readonly ClusterNode[]
+  /** The voters of an etcd that has no leader. */
+  readonly leaderless?: ClusterInfo['leaderless']
   /** The agents of the run that do not answer. Only a plan has them. */
   readonly absent?: readonly Absence[] | undefined
   /** These are read only if a plan needs them. */
   readonly volumes?: readonly Volume[] | undefined
   readonly pods?: readonly HeldPod[] | undefined
+  /** The nodes that have stopped reporting while the plan waited for that. */
+  readonly silenced?: readonly string[] | undefined
   /** The metrics of each API server on its start and on deprecated APIs. The text is empty if they cannot be read. */
   readonly metrics?: readonly { readonly host: string; readonly text: string }[] | undefined
 }
+
+/** A host that has not joined gets its name from the inventory. */
+const namedIdentity = (host: HostState | undefined): HostIdentity | null =>
+  host?.identity?.joined === false && !host.foreign
+    ? { ...host.identity, node: host.node }
+    : (host?.identity ?? null)
 
 /** Returns the hosts of the inventory with their identities, as `matchHosts` takes them. */
 export const inventoryHosts = ({ nodes }: Spec, { hosts }: Pick<State, 'hosts'>): InventoryHost[] =>
@@ -75,7 +92,7 @@ export const inventoryHosts = ({ nodes }: Spec, { hosts }: Pick<State, 'hosts'>)
     server,
     agent: kubelet,
     addresses,
-    identity: hosts[host]?.identity ?? null,
+    identity: namedIdentity(hosts[host]),
   }))
 
 /** Returns the release of each node that is none of these hosts. It is that of the kubelet, or else that of the installation. */

@@ -19,6 +19,8 @@ export interface HostProbe {
   readonly runtime: { readonly unit: string; readonly state: string } | null
   /** How often systemd has restarted the node's service since it was last started. */
   readonly restarts: number
+  /** The age of its process. Only systemd tells it. */
+  readonly startedSecondsAgo?: number
   /** The recent errors of the service, and their cause if it is known. */
   readonly log: { readonly cause: string | null; readonly errors: readonly string[] }
   /** The static pods of the control plane. `edited` compares a manifest with tsplay's copy. */
@@ -47,6 +49,7 @@ for path; do [ ! -e "$path" ] || disk "$path"; done
 ip -o address show scope global 2>/dev/null | sed -n 's/.* inet6\\{0,1\\} \\([^ /]*\\).*/address \\1/p'
 if [ -d /run/systemd/system ]; then
   echo "restarts $(systemctl show -P NRestarts "$unit")"
+  echo "started $(systemctl show -P ExecMainStartTimestampMonotonic "$unit") $(cut -d ' ' -f 1 /proc/uptime)"
   if [ -n "$runtime" ] && [ "$(systemctl show -P LoadState "$runtime")" = loaded ]; then
     echo "runtime $runtime $(systemctl show -P ActiveState "$runtime")"
   fi
@@ -97,7 +100,11 @@ export function parseProbe(output: string): HostProbe {
   const [unit, state] = values('runtime')[0]?.split(' ') ?? []
   const etcd = parseMemberStatus(values('etcd')[0] ?? '')
   const errors = log.split('\n').filter(Boolean).slice(-1)
+  const [startMicros = 0, uptime = 0] = values('started')[0]?.split(' ').map(Number) ?? []
+  // A container may have its own uptime.
+  const age = Math.round(uptime - startMicros / 1e6)
   return {
+    ...(startMicros > 0 && age >= 0 && { startedSecondsAgo: age }),
     disks: parseDisks(head),
     addresses: values('address'),
     configured: [

@@ -1,6 +1,7 @@
 import { commandLine, hostList } from 'tsplay/kit'
 import { absentLines, durationText } from './absent.js'
-import { diagnosisLines, type Line, prose, verbatim } from './diagnosis/text.js'
+import { diagnosisLines, type Line, prose, stepLines, verbatim } from './diagnosis/text.js'
+import { hostsByText } from './diagnosis/types.js'
 import type { ClusterStatus } from './status.js'
 
 /** The columns fit an 80-column terminal. Problems, and values that most hosts share, are printed below the table. */
@@ -28,11 +29,7 @@ function summarizeValue(
   hosts: ClusterStatus['hosts'],
   read: (host: Reachable) => string | null,
 ) {
-  const byValue = new Map<string, string[]>()
-  for (const host of hosts) {
-    const value = host.reachable ? read(host) : null
-    if (value !== null) byValue.set(value, [...(byValue.get(value) ?? []), host.host])
-  }
+  const byValue = hostsByText(hosts, (host) => (host.reachable ? read(host) : null))
   const [only, ...others] = byValue.keys()
   if (only === undefined) return []
   const all = [...byValue].map(([value, names]) => `${value} on ${hostList(names)}`)
@@ -56,14 +53,12 @@ const advice = (text: string, command: Parameters<typeof commandLine>[0]): Line[
 const emptyHosts = ({ hosts }: ClusterStatus): string[] =>
   hosts.flatMap((host) => (host.reachable && host.service === null && host.ready === null ? host.host : []))
 
-/** Advises on the hosts that have no diagnosis, because they are empty or cannot be read. */
-function hostAdvice(status: ClusterStatus): Line[] {
-  if (!status.answers) return []
-  const empty = emptyHosts(status)
-  return [
-    ...(empty.length > 0 ? advice(`To join ${hostList(empty)}`, { command: 'cluster' }) : []),
-    ...absentLines(status),
-  ]
+/** Lists each remedy of the problems without a diagnosis once. */
+function remedyLines({ findings }: ClusterStatus): Line[] {
+  const steps = new Map(
+    findings.flatMap(({ remedy }) => (remedy ? [[remedy.command ?? remedy.text, remedy] as const] : [])),
+  )
+  return steps.size === 0 ? [] : [prose('next:', 2), ...stepLines([...steps.values()])]
 }
 
 function certificateLines({ hosts }: ClusterStatus): string[] {
@@ -85,19 +80,19 @@ export function statusLines(
     return advice(`${options.distribution} is not installed on these hosts. To install it`, {
       command: 'cluster',
     })
-  const podLines = pods.map(
-    ({ name, state, node }) => `pod ${name}: ${state}${node === null ? '' : ` on ${node}`}`,
+  const problems = status.findings.map(({ hosts, text }) =>
+    hosts.length > 0 ? `${hostList(hosts)}: ${text}` : text,
   )
-  // Pod problems come last, because they are less specific.
-  const problems = [...status.problems.slice(0, status.problems.length - pods.length), ...podLines]
   const end =
     problems.length === 0
       ? [prose('no problems')]
       : [
           prose('problems:'),
           ...truncateProblems(problems),
-          ...diagnosisLines(status.diagnoses),
-          ...hostAdvice(status),
+          ...remedyLines(status),
+          // These hosts have several options, which are no sequence of steps.
+          ...diagnosisLines(status.diagnoses.filter(({ cause }) => cause !== 'unreachable')),
+          ...(status.answers ? absentLines(status) : []),
         ]
   if (!status.answers)
     return [

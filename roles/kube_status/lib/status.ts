@@ -1,13 +1,12 @@
 import { X509Certificate } from 'node:crypto'
 import { commandText } from 'tsplay/kit'
 import { type InventoryHost, matchHosts } from 'tsplay/roles/kube_cluster/lib/host-match.js'
-import { cordonLabel, uncheckedLabel } from 'tsplay/roles/kube_cluster/lib/marks.js'
-import { recordAnnotation } from 'tsplay/roles/kube_cluster/lib/node-record.js'
 import { quorumOf, zoneWarnings } from 'tsplay/roles/kube_cluster/lib/quorum.js'
 import { doubtfulHosts, doubtText } from 'tsplay/roles/kube_skip/lib/doubt.js'
-import { skippedLabel } from 'tsplay/roles/kube_skip/lib/mark.js'
 import { diagnose } from './diagnosis/diagnose.js'
 import type { Case, Diagnosis, Patient } from './diagnosis/types.js'
+import { type Check, ofCluster, ofHosts, textsOf, withRemedies } from './findings.js'
+import { type ClusterItem, isHealthyPod, type Node, type NodeContext, nodeOf, podOf } from './items.js'
 
 /** The data that this run has collected from a host. */
 export interface HostView {
@@ -35,85 +34,6 @@ export interface HostView {
     | Pick<Patient, 'probe' | 'clockMs' | 'address' | 'pinned' | 'apiError' | 'checksNetwork'>
     | undefined
 }
-
-interface Condition {
-  readonly type: string
-  readonly status: string
-  readonly lastTransitionTime?: string
-}
-
-/** The node and pod fields that the status uses. */
-export interface ClusterItem {
-  readonly kind: string
-  readonly metadata: {
-    readonly name: string
-    readonly namespace?: string
-    readonly labels?: Readonly<Record<string, string>>
-    readonly annotations?: Readonly<Record<string, string>>
-  }
-  readonly spec?: { readonly unschedulable?: boolean; readonly nodeName?: string }
-  readonly status?: {
-    readonly conditions?: readonly Condition[]
-    readonly nodeInfo?: { readonly kubeletVersion: string }
-    readonly addresses?: readonly { readonly address: string; readonly type?: string }[]
-    readonly phase?: string
-    readonly reason?: string
-    readonly containerStatuses?: readonly {
-      readonly ready?: boolean
-      readonly state?: { readonly waiting?: { readonly reason?: string } }
-    }[]
-  }
-}
-
-const roleLabel = 'node-role.kubernetes.io/'
-
-function nodeOf({ metadata, spec, status }: ClusterItem, { voters, zones }: StatusRequest) {
-  const condition = (type: string) => status?.conditions?.find((found) => found.type === type)?.status
-  const voterCondition = condition('EtcdIsVoter')
-  return {
-    name: metadata.name,
-    addresses: (status?.addresses ?? []).map(({ address }) => address),
-    internal: (status?.addresses ?? []).flatMap(({ address, type }) =>
-      type === 'InternalIP' ? address : [],
-    ),
-    diskPressure: condition('DiskPressure') === 'True',
-    unchecked: metadata.labels?.[uncheckedLabel] !== undefined,
-    lacks: metadata.labels?.[skippedLabel] ?? null,
-    record: metadata.annotations?.[recordAnnotation],
-    since: status?.conditions?.find(({ type }) => type === 'Ready')?.lastTransitionTime,
-    cordonedFor: metadata.labels?.[cordonLabel] ?? null,
-    ready: condition('Ready') === 'True',
-    voter: voterCondition === undefined ? (voters?.[metadata.name] ?? null) : voterCondition === 'True',
-    cordoned: spec?.unschedulable === true,
-    zone: (zones && metadata.labels?.[zones.label]) ?? null,
-    version: status?.nodeInfo?.kubeletVersion ?? null,
-    roles: Object.keys(metadata.labels ?? {})
-      .filter((label) => label.startsWith(roleLabel))
-      .map((label) => label.slice(roleLabel.length))
-      .filter((role) => role !== 'master')
-      .sort(),
-  }
-}
-
-/** Whether a pod is healthy: it has succeeded, or it is running with all containers ready. */
-function isHealthyPod({ status }: ClusterItem): boolean {
-  if (status?.phase === 'Succeeded') return true
-  return status?.phase === 'Running' && (status.containerStatuses ?? []).every(({ ready }) => ready !== false)
-}
-
-function podOf({ metadata, spec, status }: ClusterItem) {
-  const waitingReasons = (status?.containerStatuses ?? []).flatMap(
-    ({ state }) => state?.waiting?.reason ?? [],
-  )
-  const phase = status?.phase === 'Running' ? 'not ready' : (status?.phase ?? 'unknown')
-  return {
-    name: `${metadata.namespace}/${metadata.name}`,
-    node: spec?.nodeName ?? null,
-    state: waitingReasons[0] ?? status?.reason ?? phase,
-  }
-}
-
-type Node = ReturnType<typeof nodeOf> & { readonly host: string | null }
 
 /** Returns when the first non-CA certificate expires, or null if there is none. */
 function firstExpiry(text: string): number | null {
@@ -160,7 +80,12 @@ function hostOf(view: HostView, nodes: readonly Node[] | null, request: StatusRe
   const { distribution, minDays, now } = request
   const { host, server, look, digests, wanted } = view
   const role = server ? 'server' : 'agent'
-  if (look === null) return absentHost(view, nodes, request)
+  if (look === null)
+    return {
+      host,
+      status: absentHost(view, nodes, request),
+      checks: [['unreachable', 'unreachable']] as Check[],
+    }
   const probeValue = (key: string) => lookValue(look, key)
   const name = nodeNameOf(view)
   const node = nodes?.find((found) => found.name === name) ?? null
@@ -172,48 +97,62 @@ function hostOf(view: HostView, nodes: readonly Node[] | null, request: StatusRe
   const [onDisk, loaded] = digests
   const expires = firstExpiry(look)
   const certificateDays = expires === null ? null : Math.floor((expires - now.getTime()) / 86_400_000)
-  const problems = [
-    unit === null ? `${distribution} is not installed` : !isActive && `${distribution} is ${service}`,
-    (view.installedRole ?? role) !== role &&
+  const problems: Check[] = [
+    unit === null
+      ? ['not-installed', `${distribution} is not installed`]
+      : !isActive && ['not-active', `${distribution} is ${service}`],
+    (view.installedRole ?? role) !== role && [
+      'wrong-role',
       `is installed as ${view.installedRole}, not as ${role}: run ${commandText('remove-node', { node: host })}, and then ${commandText('cluster')}`,
-    nodes !== null && node === null && view.isNode && 'not in the cluster',
-    node !== null && !node.ready && 'NotReady',
-    node?.voter === false && 'does not vote',
-    node?.cordoned === true && 'cordoned',
+    ],
+    nodes !== null && node === null && view.isNode && ['unregistered', 'not in the cluster'],
+    node !== null && !node.ready && ['not-ready', 'NotReady'],
+    node?.voter === false && ['not-voting', 'does not vote'],
+    node?.cordoned === true && ['cordoned', 'cordoned'],
     cgroup !== null &&
       kubelet !== null &&
-      kubelet !== cgroup &&
-      `kubelet uses the cgroup driver ${kubelet}, the runtime ${cgroup}`,
+      kubelet !== cgroup && [
+        'cgroup-driver',
+        `kubelet uses the cgroup driver ${kubelet}, the runtime ${cgroup}`,
+      ],
     certificateDays !== null &&
-      certificateDays < minDays &&
-      (certificateDays < 0
-        ? 'a certificate has expired'
-        : `a certificate expires in ${certificateDays} days`),
+      certificateDays < minDays && [
+        'certificates',
+        certificateDays < 0
+          ? 'a certificate has expired'
+          : `a certificate expires in ${certificateDays} days`,
+      ],
   ]
-  const drift = [
-    Boolean(node?.lacks) && 'has missed a run',
-    wanted !== null && installed !== null && installed !== wanted && `the inventory sets ${wanted}`,
+  const drift: Check[] = [
+    Boolean(node?.lacks) && ['skipped', 'has missed a run'],
+    wanted !== null &&
+      installed !== null &&
+      installed !== wanted && ['release', `the inventory sets ${wanted}`],
     node !== null &&
       installed !== null &&
-      node.version !== installed &&
-      `${installed} is installed, but not running yet`,
+      node.version !== installed && ['restart-pending', `${installed} is installed, but not running yet`],
     unit !== null &&
       onDisk !== undefined &&
       onDisk !== loaded &&
-      (loaded === 'nothing' ? 'was not started by tsplay' : 'its configuration changed after it started'),
+      (loaded === 'nothing'
+        ? ['not-adopted', 'was not started by tsplay']
+        : ['restart-pending', 'its configuration changed after it started']),
   ]
-  return {
+  const status = {
     ...({ host, name, role, reachable: true, service, installed, version: node?.version ?? null } as const),
     ...{ ready: node?.ready ?? null, voter: node?.voter ?? null, cordoned: node?.cordoned ?? null },
     ...{ certificate_days: certificateDays, cgroup_driver: cgroup, kubelet_cgroup_driver: kubelet },
     ...{ runtime: view.runtime, firewall: probeValue('firewall'), roles: node?.roles ?? null },
-    problems: problems.filter((text) => text !== false),
-    drift: drift.filter((text) => text !== false),
+    problems: textsOf(problems),
+    drift: textsOf(drift),
   } as const
+  return { host, status, checks: [...problems, ...drift] }
 }
 
+type HostStatus = ReturnType<typeof hostOf>['status']
+
 /** The input of `statusOf`. */
-export interface StatusRequest {
+export interface StatusRequest extends NodeContext {
   readonly cluster: string
   readonly distribution: string
   readonly hosts: readonly HostView[]
@@ -223,7 +162,8 @@ export interface StatusRequest {
   readonly silent?: readonly string[] | undefined
   /** For each host whose pool has a spare host, that pool. */
   readonly sparePools?: Readonly<Record<string, string>>
-  readonly problems?: readonly string[]
+  /** The problems that earlier tasks have found, by code. */
+  readonly problems?: Readonly<Record<string, readonly string[]>>
   readonly backupAge?: number | null
   readonly warnings?: readonly string[]
   /** Nodes and pods as JSON; null if no server answered. */
@@ -232,14 +172,8 @@ export interface StatusRequest {
   readonly asked: boolean
   /** Members of etcd that are not nodes. */
   readonly agentless?: readonly { readonly learner: boolean; readonly healthy: boolean }[]
-  /** Whether each node is an etcd voter. Used for nodes without the condition EtcdIsVoter. */
-  readonly voters?: Readonly<Record<string, boolean>>
-  /** The label with the zone of a node, and the zones of the etcd servers in the inventory. */
-  readonly zones?:
-    | { readonly label: string; readonly etcd: Readonly<Record<string, string | null>> }
-    | undefined
   readonly repair?:
-    | Pick<Case, 'members' | 'answered' | 'firstServer' | 'endpoint' | 'tsplay' | 'timeout'>
+    | Pick<Case, 'members' | 'answered' | 'backup' | 'endpoint' | 'tsplay' | 'timeout'>
     | undefined
   readonly minDays: number
   readonly now: Date
@@ -251,16 +185,36 @@ export function statusOf(request: StatusRequest) {
   const inventory = inventoryOf(request)
   const listed = items?.filter(({ kind }) => kind === 'Node').map((item) => nodeOf(item, request))
   const nodes = listed ? matchHosts(listed, inventory) : null
-  const hosts = request.hosts.map((view) => hostOf(view, nodes, request))
+  const checked = request.hosts.map((view) => hostOf(view, nodes, request))
+  const hosts = checked.map(({ status }) => status)
   const unmatched = (nodes ?? []).flatMap(({ name, host }) => (host === null ? name : []))
   const doubtful = doubtfulHosts(nodes ?? [], inventory)
   const unlisted = doubtful.length > 0 ? [] : unmatched
   const pods = (items ?? []).filter((item) => item.kind === 'Pod' && !isHealthyPod(item)).map(podOf)
-  const members = [
-    ...(nodes ?? []).filter(({ voter }) => voter !== null),
-    ...(request.agentless ?? []).map(({ learner, healthy }) => ({ voter: !learner, ready: healthy })),
+  const members = items === null ? [] : (request.assessment?.members ?? [])
+  const state = caseOf(request, hosts, nodes, unlisted)
+  const diagnoses = state ? diagnose(state) : []
+  const outage = ofCluster(
+    'api',
+    items === null && asked ? [describeApiOutage(hosts, request.distribution)] : [],
+  )
+  const others = [
+    ...diagnoses.flatMap(({ cause, summary }) =>
+      listedCauses.includes(cause) ? [] : ofCluster(cause, [summary]),
+    ),
+    ...Object.entries(request.problems ?? {}).flatMap(([code, texts]) =>
+      ofCluster(code, [...new Set(texts)]),
+    ),
+    ...ofCluster('unidentified-host', doubtful.length > 0 ? [doubtText(unmatched, doubtful)] : []),
+    ...ofCluster(
+      'unlisted',
+      unlisted.map((name) => `node ${name} is not in the inventory`),
+    ),
   ]
-  const diagnoses = diagnosesOf(request, hosts, nodes)
+  const ofPods = ofCluster(
+    'pod',
+    pods.map(({ name, state, node }) => `pod ${name}: ${state}${node === null ? '' : ` on ${node}`}`),
+  )
   return {
     cluster,
     time: now.toISOString(),
@@ -270,7 +224,7 @@ export function statusOf(request: StatusRequest) {
         ? null
         : {
             members: members.length,
-            voting: members.filter(({ voter, ready }) => voter && ready).length,
+            voting: members.filter(({ votes }) => votes).length,
             quorum: quorumOf(members.length),
           },
     nodes: { total: nodes?.length ?? 0, ready: nodes?.filter(({ ready }) => ready).length ?? 0 },
@@ -280,17 +234,11 @@ export function statusOf(request: StatusRequest) {
     warnings: [...zoneWarnings(memberZones(nodes ?? [], request)), ...(request.warnings ?? [])],
     backup_age_seconds: request.backupAge ?? null,
     diagnoses,
+    findings: withRemedies([...outage, ...ofHosts(checked), ...others, ...ofPods], diagnoses, state),
     problems: [
-      ...(items === null && asked ? [describeApiOutage(hosts, request.distribution)] : []),
-      ...hosts.flatMap((host) =>
-        [...host.problems, ...(host.reachable ? host.drift : [])].map(
-          (problem) => `${host.host}: ${problem}`,
-        ),
-      ),
-      ...diagnoses.flatMap(({ cause, summary }) => (listedCauses.includes(cause) ? [] : summary)),
-      ...(request.problems ?? []),
-      ...(doubtful.length > 0 ? [doubtText(unmatched, doubtful)] : []),
-      ...unlisted.map((name) => `node ${name} is not in the inventory`),
+      ...outage.map(({ text }) => text),
+      ...checked.flatMap(({ host, checks }) => textsOf(checks).map((text) => `${host}: ${text}`)),
+      ...others.map(({ text }) => text),
       ...pods.map(({ name, state }) => `pod ${name}: ${state}`),
     ],
   }
@@ -304,14 +252,16 @@ const listedCauses: readonly Diagnosis['cause'][] = [
   'skipped',
   'cordoned',
   'release',
+  ...(['unreachable', 'unlisted', 'new', 'reinstalled', 'unregistered', 'starting'] as const),
 ]
 
-function diagnosesOf(
-  { repair, cluster, distribution, hosts: views, now }: StatusRequest,
-  hosts: readonly ReturnType<typeof hostOf>[],
+function caseOf(
+  { repair, assessment, cluster, distribution, hosts: views, now }: StatusRequest,
+  hosts: readonly HostStatus[],
   nodes: readonly Node[] | null,
-): Diagnosis[] {
-  if (repair === undefined) return []
+  unlisted: readonly string[],
+): Case | undefined {
+  if (repair === undefined) return undefined
   const nodesByName = new Map(nodes?.map((node) => [node.name, node]))
   const patients = views.flatMap(({ host, server, look, wanted, evidence, blocked }, at): Patient[] => {
     const found = hosts[at]!
@@ -324,18 +274,25 @@ function diagnosesOf(
     ]
   })
   const unreachable = hosts.flatMap(({ host, reachable }) => (reachable ? [] : host))
-  // A server of the inventory that has no installation is not a member yet.
+  const inRun = new Set(views.map(({ host }) => host))
+  const listed = assessment?.members?.flatMap(({ host, isGone }) => (isGone ? [] : host!))
+  // While etcd cannot be asked, each server with an installation may be a member.
   const isEmpty = (name: string) =>
     hosts.some((host) => host.host === name && host.reachable && host.service === null)
-  return diagnose({
+  return {
+    assessment: assessment && {
+      ...assessment,
+      machines: assessment.machines.filter(({ host }) => inRun.has(host)),
+      unlisted: assessment.unlisted.filter(({ name }) => unlisted.includes(name)),
+    },
     ...repair,
     cluster,
-    members: repair.members.filter((name) => !isEmpty(name)),
+    members: listed ?? repair.members.filter((name) => !isEmpty(name)),
     distribution: distribution === 'kubeadm' ? 'kubeadm' : 'k3s',
     hosts: patients,
     unreachable,
     now: now.getTime(),
-  })
+  }
 }
 
 /** Returns the zone of each etcd member, from its node's label or, for an agentless server, from the inventory. */
@@ -348,7 +305,7 @@ function memberZones(nodes: readonly Node[], { hosts, agentless = [], zones }: S
   ]
 }
 
-function describeApiOutage(hosts: readonly ReturnType<typeof hostOf>[], distribution: string): string {
+function describeApiOutage(hosts: readonly HostStatus[], distribution: string): string {
   const states = hosts.flatMap((host) =>
     host.role === 'server' && host.reachable && host.installed !== null ? [host.service] : [],
   )

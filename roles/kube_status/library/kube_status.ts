@@ -3,9 +3,11 @@ import { defineControl, z } from 'tsplay'
 import { bool, int, text } from 'tsplay/kit'
 import { hostsArgument } from 'tsplay/roles/kube_cluster/lib/cluster-args.js'
 import { alignColumns } from 'tsplay/roles/kube_cluster/lib/table.js'
+import type { Assessment } from 'tsplay/roles/kube_state/lib/assessment.js'
 import { plainLine, prose, verbatim } from '../lib/diagnosis/text.js'
 import { shellWord } from '../lib/diagnosis/types.js'
-import { type ClusterItem, type HostView, statusOf } from '../lib/status.js'
+import type { ClusterItem } from '../lib/items.js'
+import { type HostView, statusOf } from '../lib/status.js'
 import { statusLines, statusRows } from '../lib/status-text.js'
 
 const host = z
@@ -65,7 +67,10 @@ export const kubeStatusModule = defineControl({
       .record(z.string(), text)
       .default({})
       .describe('For each host whose pool has a spare host, that pool.'),
-    problems: z.array(text).default([]).describe('Problems that earlier tasks have found.'),
+    problems: z
+      .record(z.string(), z.array(text))
+      .default({})
+      .describe('Problems that earlier tasks have found, by code.'),
     warnings: z.array(text).default([]).describe('Warnings of earlier tasks.'),
     backup_age: int.nullable().default(null).describe('Age of the newest scheduled backup, in seconds.'),
     said: z.string().nullable().default(null).describe('Nodes and pods as JSON, from a server.'),
@@ -90,7 +95,10 @@ export const kubeStatusModule = defineControl({
     etcd: bool.default(false).describe('Whether the inventory describes a cluster with etcd.'),
     members: z.array(text).default([]).describe('The servers that run etcd.'),
     answered: text.nullable().default(null).describe('The server that `said` is from.'),
-    first_server: text.nullable().default(null).describe('The first server of the inventory.'),
+    assessment: z.unknown().optional().describe('The result of `kubeAssessment`.') as z.ZodType<
+      Assessment | undefined
+    >,
+    backup: text.nullable().default(null).describe('The newest backup of this cluster.'),
     endpoint: text
       .nullable()
       .default(null)
@@ -125,7 +133,8 @@ export const kubeStatusModule = defineControl({
     etcd,
     members,
     answered,
-    first_server: firstServer,
+    assessment,
+    backup,
     endpoint,
     inventories,
     timeout,
@@ -146,10 +155,11 @@ export const kubeStatusModule = defineControl({
       voters,
       zones,
       asked,
+      assessment,
       repair: {
         members: etcd ? members : [],
         answered,
-        firstServer,
+        backup,
         endpoint,
         tsplay: commandLine(inventories),
         timeout,

@@ -1,3 +1,6 @@
+- include_role: { name: kube_survey, tasks_from: ensure }
+  when: kube_cluster_info === null
+
 - include_role: { name: kube_distribution, tasks_from: status }
 
 - name: Look for causes of problems
@@ -64,7 +67,11 @@
     others: <%= kube_inventory_hosts.filter(host => !ansible_play_hosts.includes(host.name)) %>
     silent: <%= kubeSilentHosts(kube_nodes, hostvars) %>
     spare_pools: <%= kubeSparePools(kube_declared_sizes, groups, kube_spare.filter(host => kube_state.hosts[host])) %>
-    problems: <%= unique([...vars.kube_pools?.problems ?? [], ...kube_status_members.problems ?? [], ...kube_status_chart_problems, ...kube_status_schedules.problems]) %>
+    problems:
+      pool-size: <%= vars.kube_pools?.problems ?? [] %>
+      control-plane: <%= kube_status_members.problems ?? [] %>
+      chart: <%= kube_status_chart_problems %>
+      scheduled-backup: <%= kube_status_schedules.problems %>
     backup_age: <%= kube_status_schedules.age %>
     warnings: <%= [...kube_status_members.warnings ?? [], ...kubeWebWarnings(ansible_play_hosts, hostvars), ...kubeStrandedClaims(hostvars[kube_status_answered]?.kube_status_volumes)] %>
     said: <%= kube_status_said %>
@@ -75,7 +82,8 @@
     etcd: <%= kube_has_etcd %>
     members: <%= kube_etcd_servers %>
     answered: <%= kube_status_answered %>
-    first_server: <%= kube_servers[0] ?? null %>
+    assessment: <%= kubeAssessment(kube_spec, kube_state) %>
+    backup: <%= kubeNewestBackup(kube_status_backup_dir, kube_nodes, hostvars) %>
     endpoint: "<%= kube_distribution === 'kubeadm' ? kube_endpoint_server ?? api_endpoint : null %>"
     inventories: <%= ansible_inventory_sources %>
     timeout: <%= 120 * cluster_timeout_factor %>

@@ -1,6 +1,8 @@
-# Servers of this run whose service is active; with --limit there may be none.
+# Servers of this run whose service is active; with --limit there may be none. An API that the survey found down is not asked again.
 kube_status_running: >-
-  <%= kube_servers.filter(host => /^state active$/m.test(hostvars[host].kube_status_probe?.stdout ?? '')) %>
+  <%= kube_status_candidates.filter(host => /^state active$/m.test(hostvars[host].kube_status_probe?.stdout ?? '')) %>
+kube_status_candidates: "<%= kube_answering.length > 0 ? kube_answering : kube_servers.filter(host => !hostvars[host].kube_cluster_info?.down) %>"
+kube_status_backup_dir: <%= kubeControllerPath(vars.backup_dir ?? (vars.inventory_dir ?? '.') + '/backups') %>/<%= cluster_context %>
 kube_status_first_server: <%= kube_status_running[0] ?? null %>
 # The first server that responded, and its output.
 kube_status_responses: <%= kubeStatusAnswers({ kube_status_running, hostvars }) %>

@@ -38,6 +38,7 @@ export function combineAnswers(lines: readonly string[], members: readonly Membe
         addresses,
         cordoned: cordoned === 'true',
         ready: ready === 'True',
+        ...(ready === 'Unknown' && { silent: true }),
         version: version || null,
         server: member !== undefined || labels.includes('"node-role.kubernetes.io/control-plane"'),
         etcd: member !== undefined,

@@ -23,7 +23,7 @@ function clusterProblems({ hosts, servers, mode }: PlanRequest, plan: Plan): Rea
     const excluded = allServersProblems('a new cluster', servers, run)
     if (excluded.length > 0 || nodes.length === 0) return excluded
     return [
-      `no server has a cluster, but ${hostList(nodes)} joined one: run ${commandText('reset')}. To restore that cluster, first run ${commandText('cluster')} for the servers only (--limit)`,
+      `no server has a cluster, but ${hostList(nodes)} joined one: run ${commandText('restore')} with a backup, or ${commandText('reset')} to delete its data`,
     ]
   }
   const foreign = hosts.filter(({ server, facts }) => server && facts.foreign).map(({ host }) => host)
@@ -92,7 +92,8 @@ function identityProblems(plannedHost: PlannedHost, plan: Plan): Reason[] {
         limit: host,
       }),
     ]
-  if (!joiners(plan).includes(host)) return []
+  // kube_plan judges an empty host.
+  if (!joiners(plan).includes(host) || facts.ca === null) return []
   const isOther = (known: readonly string[]) => !known.some((address) => addresses.includes(address))
   const isTaken =
     answer.nodes.some((node) => node.name === name && node.ready && isOther(node.addresses)) ||

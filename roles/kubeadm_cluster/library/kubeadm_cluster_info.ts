@@ -1,8 +1,9 @@
 import { defineModule, z } from 'tsplay'
 import { bool, outputLines, seconds, shellScript } from 'tsplay/kit'
+import type { ClusterInfo } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { kubectl, kubectlFunction, kubectlLine } from 'tsplay/roles/kube_modules/lib/args.js'
 import { combineAnswers, nodeColumns } from '../lib/cluster-info.js'
-import { readMembers } from '../lib/members.js'
+import { type Member, readMembers, votes } from '../lib/members.js'
 
 const listScript = shellScript(
   'kubeadm-cluster-info',
@@ -18,6 +19,12 @@ fi`,
 )
 
 const errorResult = (error: string) => ({ answered: false, error, nodes: [], agentless: [], members: [] })
+
+/** A member answers its health check only with a leader. */
+const leaderlessVoters = (members: readonly Member[]): Pick<ClusterInfo, 'leaderless'> =>
+  members.length === 0 || members.some(votes)
+    ? {}
+    : { leaderless: members.flatMap(({ name, address, learner }) => (learner ? [] : { name, address })) }
 
 export const kubeadmClusterInfo = defineModule({
   name: 'kubeadm_cluster_info',
@@ -42,10 +49,15 @@ export const kubeadmClusterInfo = defineModule({
       }),
     )
     const [head = 'error', ...lines] = outputLines(stdout)
-    if (head === 'error') return errorResult(lines.join(' ') || 'the API server is unreachable')
     const { members, error } = args.etcd
       ? await readMembers(host, args.timeout, kubectlLine(args.kubectl))
       : { members: [], error: null }
+    if (head === 'error')
+      return {
+        ...errorResult(lines.join(' ') || 'the API server is unreachable'),
+        down: true,
+        ...leaderlessVoters(members),
+      }
     if (error !== null) return errorResult(error)
     return { answered: true, error, ca: head.slice(0, 64), members, ...combineAnswers(lines, members) }
   },

@@ -18,6 +18,15 @@
   run_once: true
   register: kubeadm_plan
 
+- name: Warn of servers without a shared address
+  kube_plan_extras:
+    warnings:
+      - >-
+        all nodes will reach the API only through <%= kube_endpoint_server %>, and that address cannot change later.
+        To survive the loss of that server, set api_vip, or a load balancer as api_endpoint, now
+  run_once: true
+  when: kubeadm_plan.init.length > 0 && kubeadm_servers.length > 1 && kube_endpoint_server !== null
+
 - include_tasks: addons.yaml
   when: kubeadm_plan.answer !== null && kubeadm_plan.upload.length + kubeadm_plan.upgrade.length > 0
 

@@ -1,3 +1,23 @@
+- name: Remove the former nodes of reinstalled hosts
+  when: kubeadm_replaced_nodes.length > 0 && !ansible_check_mode
+  vars: { kubeadm_replaced_nodes: "<%= kube_planned_turn?.replaces ?? [] %>" }
+  delegate_to: <%= kubeadm_api_host %>
+  block:
+    - name: Check that the former nodes still do not report
+      kube_silent_nodes:
+        nodes: <%= kubeadm_replaced_nodes.map(node => node.name) %>
+        required: true
+        kubectl: <%= hostvars[kubeadm_api_host].kubeadm_kubectl %>
+        timeout: <%= 10 * cluster_timeout_factor %>
+
+    # The name finds the member, because another server may have its address by now. The next tasks fail if one stays.
+    - name: Delete the former nodes, with their etcd members
+      kubeadm_leave:
+        nodes: "<%= kubeadm_replaced_nodes.map(({ name, server }) => ({ name, server, addresses: [] })) %>"
+        kubectl: <%= hostvars[kubeadm_api_host].kubeadm_kubectl %>
+        etcd: <%= kubeadm_has_etcd %>
+        timeout: <%= vars.cluster_member_timeout ?? 120 * cluster_timeout_factor %>
+
 - name: Wait until the other etcd members are healthy
   include_role: { name: kubeadm_cluster, tasks_from: quorum }
   vars: { kubeadm_quorum_host: <%= kubeadm_api_host %> }
@@ -14,12 +34,7 @@
   register: kubeadm_stale_removal
 
 - name: Check that the stale member and node were removed
-  assert:
-    that: "!kubeadm_stale_removal.stdout_lines[0].startsWith('kept ')"
-    fail_msg: "the host cannot join, and keeps its data: <%= kubeadm_stale_removal.stdout_lines[0] %>"
-    remedies:
-      - { text: Find the cause, command: status }
-    quiet: true
+  kube_refuse: { problems: <%= kubeKeptNodes(kubeadm_stale_removal.stdout_lines) %> }
   when: "!ansible_check_mode"
 
 - name: Clean up after an unfinished join

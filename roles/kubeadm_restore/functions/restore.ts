@@ -27,23 +27,27 @@ export const kubeadmRestoreProblems = pure(
     kube_answering: Hosts
     cluster_context: string
     confirm?: unknown
+    /** Whether an empty server first gets a cluster with the settings of the inventory. */
+    kubeadm_gets_cluster?: boolean
   }): string[] => {
     const { kubeadm_restore_manifest: backup, kubeadm_wanted: wanted } = input
     if (backup.format !== 1) return [`the backup has the format ${backup.format}: use a newer tsplay`]
     const { state, etcd_dir: etcdDir, conflicts = [] } = input.facts.kubeadm
     const isServer = wanted.role === 'server'
-    if (!state.joined)
-      return isServer
-        ? [`this server has no cluster to restore into: run ${commandText('cluster')} first`]
-        : []
+    if (!state.joined && !isServer) return []
+    if (!state.joined && !input.kubeadm_gets_cluster)
+      return [
+        `this server has no cluster to restore into. If another one has, restore without this one in the inventory. Otherwise run ${commandText('cluster')} with --limit for the servers first`,
+      ]
     const settings = JSON.parse(wanted.fixed)
-    const release = [wanted.release, state.release, isServer ? state.api_release : wanted.release].find(
-      (each) => each !== backup.version,
-    )
+    const installed = state.joined ? [state.release, ...(isServer ? [state.api_release] : [])] : []
+    const release = [wanted.release, ...installed].find((each) => each !== backup.version)
+    const upgrade = state.joined ? `run ${commandText('reset')}, then ${commandText('cluster')} with` : 'set'
+    const isMember = isServer && Boolean(state.joined)
     const needsConfirmation = input.kube_answering.length > 0 && state.begun !== 'restore' && isServer
     return [
       release !== undefined &&
-        `the backup is of ${backup.version}, not of ${release}: run ${commandText('reset')}, then ${commandText('cluster')} with kubeadm_version ${backup.version}`,
+        `the backup is of ${backup.version}, not of ${release}: ${upgrade} kubeadm_version ${backup.version}`,
       ...dataSettings.map(
         (name) =>
           isServer &&
@@ -52,11 +56,11 @@ export const kubeadmRestoreProblems = pure(
       ),
       settings.kubeadm_external_ca !== backup.settings.kubeadm_external_ca &&
         `the backup needs kubeadm_external_ca ${backup.settings.kubeadm_external_ca ?? false}: create the cluster with that`,
-      isServer &&
+      isMember &&
         settings.kubeadm_external_ca !== undefined &&
         backup.origin?.identity?.ca !== input.kubeadm_restore_target?.identity?.ca &&
         'the backup has another CA, and not its key: create the cluster with the cluster_ca_dir of the backup',
-      isServer &&
+      isMember &&
         etcdDir !== wanted.etcd_dir &&
         `the etcd data is in ${etcdDir}: set etcd.local.dataDir to that`,
       ...(isServer ? conflicts : []),

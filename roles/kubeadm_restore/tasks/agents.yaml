@@ -1,3 +1,8 @@
+- name: Admit the new servers
+  import_role: { name: firewall }
+  vars: { firewall_seen: <%= Object.keys(kube_state.hosts) %> }
+  when: kubeadm_is_rebuilt
+
 - include_role: { name: kubeadm_node, tasks_from: bootstrap }
   when: "!ansible_check_mode"
 

@@ -1,4 +1,4 @@
-# Validates the options and the backup before any host is contacted.
+# Validates the options and the backup before any host is changed.
 - name: Check the options of the restore
   assert:
     that:
@@ -20,3 +20,11 @@
   vars: { kubeadm_verified: <%= kubeadm_backup_dir %> }
   delegate_to: localhost
   become: false
+
+- name: Find out whether the servers are empty
+  set_fact: { kubeadm_rebuilds: "<%= vars.kube_owner?.state === 'none' && kubeadm_has_etcd && kubeServersAreEmpty(kube_spec, kube_state) %>" }
+
+- name: Check that a new cluster fits the backup
+  kube_refuse: { problems: <%= kubeadm_restore_problems %> }
+  vars: { kubeadm_assumes_cluster: true }
+  when: kubeadm_rebuilds

@@ -8,7 +8,7 @@
     that: kubeadm_origin_problem === null
     fail_msg: <%= kubeadm_origin_problem ?? '' %>. Nothing was changed
     quiet: true
-  when: kube_is_server && !toBool(vars.other_cluster ?? false)
+  when: kube_is_server && !toBool(vars.other_cluster ?? false) && !kubeadm_is_rebuilt && !kubeHasBackupCa(kubeadm_backup_dir, kubeadm_agents, hostvars)
 
 # The controller must be able to sign for every node before any is stopped.
 - include_role: { name: kube_ca, tasks_from: compare }
@@ -26,7 +26,7 @@
 # Unpack first, so that an unreadable snapshot fails the run while the cluster is still up.
 - name: Unpack the snapshot
   vars: { tsplay_topic: step }
-  when: kube_is_server
+  when: kube_is_server && kubeadm_is_joined
   block:
     - include_role: { name: kubeadm_node }
 

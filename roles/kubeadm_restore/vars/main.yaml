@@ -2,9 +2,11 @@ kubeadm_backup_dir: <%= kubeOptionPath(vars.backup ?? vars.kubeadm_fetched_backu
 kubeadm_restore_manifest: <%= fromJson(readFile(kubeadm_backup_dir + '/manifest.json')) %>
 kubeadm_restore_problems: >-
   <%= kubeadmRestoreProblems({
-    kubeadm_restore_manifest, kubeadm_restore_target, kubeadm_wanted, facts, kube_answering, cluster_context, confirm: kubeadm_confirmed
+    kubeadm_restore_manifest, kubeadm_restore_target, kubeadm_wanted, facts, kube_answering, cluster_context, confirm: kubeadm_confirmed, kubeadm_gets_cluster
   }) %>
-kubeadm_confirmed: "<%= ansible_check_mode ? cluster_context : vars.confirm ?? null %>"
+kubeadm_gets_cluster: <%= vars.kubeadm_assumes_cluster ?? kubeadm_is_rebuilt %>
+kubeadm_is_rebuilt: <%= groups.kube_rebuilt !== undefined %>
+kubeadm_confirmed: "<%= ansible_check_mode || kubeadm_is_rebuilt ? cluster_context : vars.confirm ?? null %>"
 kubeadm_restore_members: <%= kubeadmRestoredMembers({ kubeadm_servers, hostvars }) %>
 kubeadm_restore_target: <%= kubeBackupOrigin(vars.kube_owner?.cluster ?? null, { ansible_inventory_sources, kube_servers, kube_addresses }) %>
 kubeadm_origin_problem: <%= kubeBackupOriginProblem(kubeadm_restore_manifest.origin ?? null, kubeadm_restore_target) %>

@@ -67,7 +67,7 @@ const k3sCases: readonly Case[] = [
     title: 'a second cluster',
     tasks: 'k3s_server/main',
     host: 'agent-1',
-    vars: { k3s_is_first_server: true, kube_running_servers: ['server-2'] },
+    vars: { k3s_joins: false, kube_running_servers: ['server-2'] },
   },
   {
     title: 'a token on the command line',

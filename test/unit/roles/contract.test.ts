@@ -29,6 +29,7 @@ const k3sNames = new Set(
 )
 // Both the shared roles and the k3s roles define these names.
 for (const name of [
+  'backup_dir',
   'cluster_api_timeout',
   'cluster_drain_timeout',
   'cluster_facts_timeout',

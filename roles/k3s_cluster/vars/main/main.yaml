@@ -12,7 +12,16 @@ k3s_remaining_servers: "<%= kube_distribution === 'k3s' ? [server_group, ...k3s_
 k3s_surviving_servers: <%= k3s_servers.filter(host => !k3s_lost_servers.includes(host)) %>
 k3s_first_server: <%= k3s_servers[0] %>
 k3s_is_first_server: <%= inventory_hostname === k3s_first_server %>
-k3s_majority_stopped: <%= k3sMajorityStopped({ k3s_has_etcd, k3s_servers, ansible_play_hosts, hostvars }) %>
+# The first server creates the cluster. After that, any live server gives its token and runs kubectl.
+k3s_live_servers: <%= k3sLiveServers(k3s_servers, kube_answering, hostvars) %>
+k3s_live_api_servers: <%= k3s_live_servers.filter(host => k3s_api_servers.includes(host)) %>
+k3s_source_server: "<%= k3s_live_servers.includes(k3s_first_server) ? k3s_first_server : k3s_live_servers[0] ?? k3s_first_server %>"
+# Whether this installed server must join again, because it has lost its data or its etcd member.
+k3s_rejoins: >-
+  <%= facts.k3s.role === 'server' && kube_api_host !== null && k3s_is_voter && !kube_known_node?.voter && ['reinstalled', 'expelled'].includes(k3s_condition) %>
+k3s_condition: <%= kubeCondition(kube_spec, kube_state, inventory_hostname) %>
+k3s_etcd_query: <%= k3sEtcdQuery(k3s_servers, inventory_hostname, hostvars) %>
+k3s_majority_stopped: <%= kube_api_host === null && k3sMajorityStopped({ k3s_has_etcd, k3s_servers, ansible_play_hosts, hostvars }) %>
 # The server that receives the user's manifests. It must run the API server for k3s to apply them.
 k3s_manifest_host: >-
   <%= k3s_api_servers.includes(k3s_first_server) ? k3s_first_server : k3s_api_servers[0] %>
@@ -79,9 +88,16 @@ k3s_package_manager: <%= facts.package_manager ?? null %>
 
 # The parts of config.yaml that servers and agents share: see functions/join.ts and functions/node.ts.
 k3s_url: <%= k3sUrl(api_endpoint, api_port) %>
+# The URL for a kubeconfig while the server with the default address is down, otherwise null.
+k3s_client_url: "<%= k3s_servers.length > 1 && api_endpoint === k3s_default_endpoint && k3s_live_address !== api_endpoint ? k3sUrl(k3s_live_address, api_port) : null %>"
+k3s_live_address: <%= k3sLiveEndpoint({ api_endpoint, kube_endpoint_server, kube_addresses }, k3s_live_api_servers).address %>
 # The address that a new node joins through.
-k3s_join_address: <%= api_endpoint %>
-k3s_join: "<%= k3sJoin({ k3s_join_address, api_port, kube_endpoint_server, kube_server_names, facts }, kube_is_server ? k3s_etcd_endpoint : null) %>"
+k3s_join_address: >-
+  <%= kube_is_server && k3s_entry.server !== null ? k3sCertifiedAddress(k3s_entry.address, k3s_entry.server, hostvars) : k3s_entry.address %>
+k3s_entry: <%= k3sLiveEndpoint({ api_endpoint, kube_endpoint_server, kube_addresses }, k3s_live_api_servers.filter(host => host !== inventory_hostname)) %>
+k3s_join: >-
+  <%= k3sJoin({ k3s_join_address, api_port, kube_endpoint_server, kube_server_names, facts }, kube_is_server ? k3s_etcd_endpoint : null, kube_is_server ? k3s_server_join : {}) %>
+k3s_server_join: { isFresh: <%= k3s_rejoins %>, addresses: "<%= k3sNodeAddresses(k3s_servers, hostvars) %>" }
 k3s_etcd_endpoint: >-
   <%= k3sEtcdEndpoint({
     inventory_hostname, k3s_servers, k3s_api_servers, k3s_first_server, kube_running_servers, kube_addresses, k3s_listen_port, hostvars

@@ -19,7 +19,7 @@ k3s_default_name: k3s-ansible
 k3s_kubectl: <%= k3s_binary_path %> kubectl
 k3s_kubectl_argv: [<%= k3s_binary_path %>, kubectl]
 k3s_kubectl_host: >-
-  <%= [inventory_hostname, k3s_first_server].find(host => k3s_api_servers.includes(host)) ?? k3s_api_servers[0] ?? k3s_first_server %>
+  <%= k3s_api_servers.includes(inventory_hostname) ? inventory_hostname : k3s_live_api_servers[0] ?? k3s_api_servers[0] ?? k3s_first_server %>
 k3s_unit: >-
   <%= k3s_keeps_settings ? k3s_actual.unit : kube_is_server ? 'k3s' : 'k3s-agent' %>
 k3s_units: <%= unique(['k3s', 'k3s-agent', k3s_actual?.unit ?? 'k3s']) %>

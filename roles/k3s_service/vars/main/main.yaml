@@ -39,19 +39,23 @@ k3s_found:
   release: <%= k3s_running %>
   files: <%= k3sOutdatedFiles(facts.k3s, kubeRestartReasons(hostvars[inventory_hostname], 'service'), vars.k3s_compared, k3s_release) %>
   unregistered: <%= k3s_is_node && kube_api_host !== null && kube_known_node === null %>
+  rejoins: <%= !k3s_keeps_files && vars.k3s_rejoins === true %>
   started: <%= ansible_check_mode && vars.k3s_started_together?.changed === true %>
   runtime: "<%= k3s_keeps_files ? null : kubeRuntimeNeeds(hostvars[inventory_hostname]) %>"
 k3s_wanted:
   host: <%= inventory_hostname %>
   release: <%= k3s_release %>
   settings: "<%= k3s_keeps_files ? null : vars.k3s_next_settings %>"
-  creates: <%= k3s_is_first_server && k3s_joined_at === null %>
+  creates: <%= inventory_hostname === (vars.k3s_source_server ?? k3s_first_server) && k3s_joined_at === null %>
+  sharesEndpoint: <%= kube_is_server && !k3s_keeps_files && kube_endpoint_server === null %>
   etcd: <%= k3s_has_etcd %>
   withoutNetwork: <%= k3s_awaits_network %>
   saves: <%= k3s_upgrade_snapshot %>
 k3s_next_settings: >-
   <%= k3sNextSettings({ k3s_wanted_config: vars.k3s_config, k3s_registration, k3s_args, k3s_environment_given: k3s_environment, kube_own_facts }) %>
 k3s_needs_change: <%= vars.k3s_due.change.action !== 'none' %>
+# The former nodes of reinstalled hosts. A play without a phase has only the turn of the check.
+k3s_replaced_nodes: <%= (kube_planned_turn ?? kubeTurn(vars.kube_plan, 'check', inventory_hostname))?.replaces ?? [] %>
 # A node that has started before has a record of the files that it loaded.
 k3s_is_first_start: <%= vars.k3s_state.loaded_digest === null %>
 k3s_restart: <%= vars.k3s_due.start === 'restart' || vars.k3s_state.outdated %>

@@ -23,10 +23,10 @@ export function approvalProblems({ approved }: Request, batches: readonly Batch[
   )
   const others = batches
     .flatMap(({ turns }) => turns)
-    .filter(({ action, host, node, stops }) => {
+    .filter(({ action, host, node, stops, replaces }) => {
       if (action === 'leave' || action === 'wipe')
         return !steps.has(`${action} ${action === 'leave' ? node : host}`)
-      return action !== 'none' && stops !== null && !steps.has(host)
+      return action !== 'none' && (stops !== null || replaces !== undefined) && !steps.has(host)
     })
     .map(({ action, host }) => `${action} ${host}`)
   return refusalOf(others)

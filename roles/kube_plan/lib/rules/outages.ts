@@ -1,12 +1,12 @@
 import type { Cluster } from '../cluster.js'
+import { membershipByTurn } from '../members.js'
 import { nodeList } from '../text.js'
 import { type Batch, startsNode } from '../turns.js'
 
 /** Names the steps during which no API server runs, and those that stop pods without moving them. */
-export function outagesOf(
-  { spec, state, specOf, isSingleNode, nodeName }: Cluster,
-  batches: readonly Batch[],
-): string[] {
+export function outagesOf(cluster: Cluster, batches: readonly Batch[]): string[] {
+  const { state, specOf, isSingleNode, nodeName } = cluster
+  const membership = membershipByTurn(cluster, batches)
   const up = new Set(state.answers.map(({ host }) => host))
   const namesOf = (hosts: readonly string[]): string =>
     nodeList(
@@ -18,8 +18,7 @@ export function outagesOf(
     const down = turns.filter(({ stops }) => stops !== null)
     const servers = down.filter(({ host }) => up.has(host) || specOf(host)?.etcd).map(({ host }) => host)
     // One or two members have no majority without each of them.
-    const stopsEtcd =
-      servers.some((host) => specOf(host)?.etcd) && spec.nodes.filter(({ etcd }) => etcd).length < 3
+    const stopsEtcd = down.some((turn) => specOf(turn.host)?.etcd && membership.get(turn)!.count < 3)
     if (up.size > 0 && (stopsEtcd || [...up].every((host) => servers.includes(host))))
       outages.push(
         `the API server may be unreachable while ${namesOf(servers)} ${servers.length > 1 ? 'are' : 'is'} down`,

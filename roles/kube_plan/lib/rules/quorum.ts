@@ -1,22 +1,33 @@
-import { type Reason, refusal } from 'tsplay/kit'
+import { type Reason, refusal, withCode } from 'tsplay/kit'
+import type { ClusterNode } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
 import { removalProblem } from 'tsplay/roles/kube_cluster/lib/quorum.js'
 import { changesOf, type Request } from 'tsplay/roles/kube_state/lib/request.js'
 import type { Cluster } from '../cluster.js'
-import { type Batch, startsNode } from '../turns.js'
+import { membershipByTurn } from '../members.js'
+import type { Batch } from '../turns.js'
 
-/** Refuses to stop a working etcd member while another is lost, unless an earlier turn starts or removes that one. */
-export function restartProblems({ lostMembers }: Cluster, batches: readonly Batch[]): Reason[] {
-  let lost = lostMembers
-  for (const { host, node, quorum, change } of batches.flatMap(({ turns }) => turns)) {
-    if (quorum && lost.length > 0)
-      return [
-        refusal(
-          `${node} cannot be stopped now: etcd also needs ${lost.map(({ name }) => name).join(', ')}, which is not Ready or does not vote yet`,
-          { text: 'Start it, or remove it', command: 'remove-node', options: { node: lost[0]!.name } },
-        ),
-      ]
-    if (change.action === 'leave') lost = lost.filter(({ name }) => name !== node)
-    else if (startsNode(change)) lost = lost.filter((member) => member.host !== host)
+function needsMembers(step: string, lost: readonly ClusterNode[]): Reason {
+  const names = lost.map(({ name }) => name)
+  return withCode(
+    'member-down',
+    refusal(`${step} now: etcd also needs ${names.join(', ')}, which is not Ready or does not vote yet`, {
+      text: 'Start it, or remove it',
+      command: 'remove-node',
+      options: { node: names.join(',') },
+    }),
+  )
+}
+
+/** Refuses to stop or to add an etcd member while another is lost, unless an earlier turn starts or removes that one. */
+export function restartProblems(cluster: Cluster, batches: readonly Batch[]): Reason[] {
+  const byTurn = membershipByTurn(cluster, batches)
+  const planned = new Set([...byTurn.keys()].map(({ host }) => host))
+  for (const [{ host, node, action, quorum }, { lost }] of byTurn) {
+    if (quorum && lost.length > 0) return [needsMembers(`${node} cannot be stopped`, lost)]
+    // The check before the hosts are prepared does not know yet which of them start.
+    const absent = lost.filter((member) => !planned.has(member.host ?? ''))
+    if (action === 'join' && cluster.specOf(host)?.etcd && absent.length > 0)
+      return [needsMembers(`${node} cannot join`, absent)]
   }
   return []
 }

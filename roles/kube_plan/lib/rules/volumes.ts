@@ -12,12 +12,9 @@ function emptiedNodes({ state }: Cluster, request: Request): string[] {
   })
 }
 
-/** Returns the joins of empty hosts that take the name of a node. They meet its node affinity, and have none of its data. */
-const replacements = ({ state, nodeOf }: Cluster, request: Request): Change[] =>
-  changesOf(request).filter(
-    ({ host, action }) =>
-      action === 'join' && state.hosts[host]?.identity?.joined === false && nodeOf(host) !== undefined,
-  )
+/** Returns the joins of reinstalled hosts. They meet the node affinity of their former nodes, and have none of the data. */
+const replacements = ({ formerNode }: Cluster, request: Request): Change[] =>
+  changesOf(request).filter(formerNode)
 
 export const needsVolumes = (cluster: Cluster, request: Request): boolean =>
   emptiedNodes(cluster, request).length + replacements(cluster, request).length > 0
@@ -33,7 +30,7 @@ export function volumeLosses(cluster: Cluster, request: Request): { lost: Volume
     emptiedNodes(cluster, request),
   )
   const replaced = replacements(cluster, request).map((change) => {
-    const node = cluster.nodeName(change)
+    const node = cluster.formerNode(change)!.name
     const cause = `${change.host} has no installation, and would replace the node ${node}, so `
     return { cause, lost: lostVolumes(onHosts(volumes), [node]) }
   })

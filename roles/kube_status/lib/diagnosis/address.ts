@@ -1,13 +1,13 @@
 import { BlockList, isIP } from 'node:net'
 import { quorumOf } from 'tsplay/roles/kube_cluster/lib/quorum.js'
 import {
+  backupOption,
   type Case,
   confirmedRestore,
   type Diagnosis,
   isFixedEndpoint,
   kubectlOf,
   manual,
-  needsScale,
   onHosts,
   type Patient,
   playbook,
@@ -71,12 +71,7 @@ function moveSteps(state: Case, patient: Patient): Step[] {
       update,
       ...(node?.ready ? takeDown : []),
       playbook(state, 'Remove the node', 'remove-node', { node: `node/${name}` }),
-      ...(needsScale(state, [host])
-        ? [
-            playbook(state, 'Join it again', 'scale'),
-            playbook(state, 'Give its address to the nodes', 'cluster'),
-          ]
-        : [playbook(state, 'Join it again', 'cluster')]),
+      playbook(state, 'Join it again', 'cluster'),
     ]
   if (!mustStay && others.length >= quorumOf(members.length))
     return [manual('Repair the other servers first, then check the status again')]
@@ -96,7 +91,7 @@ function moveSteps(state: Case, patient: Patient): Step[] {
     ),
     playbook(state, 'Delete the cluster', 'reset'),
     playbook(state, 'Create it again', 'cluster'),
-    confirmedRestore(state, 'Restore the backup, which loses all later changes', { backup: 'DIRECTORY' }),
+    confirmedRestore(state, 'Restore the backup, which loses all later changes', backupOption(state)),
   ]
 }
 

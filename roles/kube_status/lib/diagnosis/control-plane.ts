@@ -1,6 +1,5 @@
 import { hostList } from 'tsplay/kit'
 import { mebibytes } from 'tsplay/roles/kube_cluster/lib/disks.js'
-import { quorumOf } from 'tsplay/roles/kube_cluster/lib/quorum.js'
 import {
   type Case,
   type Diagnosis,
@@ -13,85 +12,6 @@ import {
   type Step,
   startStep,
 } from './types.js'
-
-/** With kubeadm, a stopped kubelet leaves etcd running. */
-const isMemberDown = (patient: Patient): boolean =>
-  patient.probe.etcd === null &&
-  (patient.unit === 'kubelet'
-    ? !patient.probe.components.some(({ name, runs }) => name === 'etcd' && runs)
-    : isStopped(patient))
-
-function lastResort(state: Case, survivor: string | undefined, lost: readonly string[]): Step[] {
-  const off = manual(
-    `Make sure that ${hostList(lost)} stay off: a member that returns would form a second cluster`,
-  )
-  if (state.distribution === 'kubeadm')
-    return [
-      off,
-      manual('Delete the lost servers from the inventory'),
-      playbook(state, 'Restore a backup, which loses all later changes', 'restore', { backup: 'DIRECTORY' }),
-    ]
-  const source = survivor === undefined ? { backup: 'DIRECTORY' } : { from: survivor }
-  return [
-    off,
-    playbook(
-      state,
-      'Rebuild etcd, and delete the nodes without a host. The last writes may be lost',
-      'restore',
-      { ...source, lost: lost.join(','), delete_stale: true },
-    ),
-    manual('Delete the lost servers from the inventory'),
-  ]
-}
-
-export function quorum(state: Case): Diagnosis[] {
-  const { members, hosts, answered } = state
-  if (answered !== null || members.length < 2) return []
-  const present = hosts.filter(({ host }) => members.includes(host))
-  const down = present.filter(isMemberDown)
-  const lost = state.unreachable.filter((host) => members.includes(host))
-  const needed = quorumOf(members.length)
-  const left = members.length - down.length - lost.length
-  // A member with a leader shows that the unreachable hosts only lack SSH.
-  if (left >= needed || present.some(({ probe }) => probe.etcd?.hasLeader)) return []
-  const startsSuffice = members.length - lost.length >= needed
-  return [
-    {
-      cause: 'quorum',
-      hosts: [...namesOf(down), ...lost],
-      summary: `etcd has lost its quorum: ${left} of ${members.length} members run, and it needs ${needed}`,
-      evidence: [
-        ...down.map(({ host }) => `${host}: etcd does not run`),
-        ...lost.map((host) => `${host}: unreachable`),
-      ],
-      steps: [
-        ...(startsSuffice
-          ? []
-          : [manual(`Boot ${hostList(lost)}, or repair the network. The quorum returns by itself`)]),
-        ...(down.length > 0 ? [startStep(state, 'Start the stopped members. No data is lost')] : []),
-      ],
-      otherwise: startsSuffice
-        ? []
-        : lastResort(state, (present.find((each) => !down.includes(each)) ?? present[0])?.host, lost),
-    },
-  ]
-}
-
-/** Only the restore may start the nodes that it has stopped: servers with the old data could form a second cluster. */
-export function unfinishedRestore({ hosts, answered }: Case): Diagnosis[] {
-  const restored = namesOf(hosts.filter(({ probe }) => probe.restoring))
-  if (restored.length === 0 || (answered !== null && !hosts.some(isStopped))) return []
-  return [
-    {
-      cause: 'restore',
-      hosts: restored,
-      summary: 'a restore is unfinished',
-      evidence: restored.map((host) => `${host} has recorded the start of a restore, but not its end`),
-      steps: [manual('Run the same restore command again. Do not start the other servers')],
-      otherwise: [],
-    },
-  ]
-}
 
 export function spaceAlarm(state: Case): Diagnosis[] {
   const alarmed = state.hosts.filter(({ probe }) => probe.etcd?.alarms.includes('NOSPACE'))
@@ -173,6 +93,28 @@ function podCrash(state: Case, { host, service, probe }: Patient): Diagnosis[] {
 
 export const crashes = (state: Case): Diagnosis[] =>
   state.hosts.flatMap((patient) => [...serviceCrash(state, patient), ...podCrash(state, patient)])
+
+/** Whether the service began its first start a short time ago, and has not finished it. */
+export function isStarting({ timeout }: Case, { service, node, apiError, probe }: Patient): boolean {
+  const isUnfinished =
+    service === 'activating' || (service === 'active' && (node?.ready === false || apiError !== null))
+  return isUnfinished && probe.restarts === 0 && (probe.startedSecondsAgo ?? timeout) < timeout / 2
+}
+
+export function starting(state: Case): Diagnosis[] {
+  const hosts = state.hosts.filter((patient) => isStarting(state, patient))
+  if (hosts.length === 0) return []
+  return [
+    {
+      cause: 'starting',
+      hosts: namesOf(hosts),
+      summary: `${state.distribution === 'k3s' ? 'k3s' : 'the kubelet'} is starting on ${hostList(namesOf(hosts))}`,
+      evidence: hosts.map(({ host, probe }) => `${host}: for ${probe.startedSecondsAgo} s`),
+      steps: [manual('Wait up to a minute, and check the status again')],
+      otherwise: [],
+    },
+  ]
+}
 
 export function stopped(state: Case): Diagnosis[] {
   const down = state.hosts.filter(isStopped)

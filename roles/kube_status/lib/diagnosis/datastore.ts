@@ -2,13 +2,13 @@ import { hostList } from 'tsplay/kit'
 import { damagedDatastore, isDamage } from 'tsplay/roles/kube_cluster/lib/damaged-datastore.js'
 import { quorumOf } from 'tsplay/roles/kube_cluster/lib/quorum.js'
 import {
+  backupOption,
   type Case,
   confirmedRestore,
   type Diagnosis,
   isFixedEndpoint,
   manual,
   namesOf,
-  needsScale,
   type Patient,
   playbook,
   type Step,
@@ -37,19 +37,19 @@ export const needsRestore = (state: Case): boolean =>
 function repairSteps(state: Case, hosts: readonly string[]): Step[] {
   const restore = 'Restore a backup, which loses all later changes'
   if (state.answered !== null && isFixedEndpoint(state, hosts))
-    return [confirmedRestore(state, restore, { backup: 'DIRECTORY' })]
+    return [confirmedRestore(state, restore, backupOption(state))]
   if (state.answered !== null)
     return [
       ...hosts.map((host) =>
         playbook(state, `Remove ${host}. The other members have the data`, 'remove-node', { node: host }),
       ),
-      playbook(state, `Join ${hostList(hosts)} again`, needsScale(state, hosts) ? 'scale' : 'cluster'),
+      playbook(state, `Join ${hostList(hosts)} again`, 'cluster'),
     ]
   if (!needsRestore(state)) return [manual('Repair the other servers first, then check the status again')]
   const [survivor] = intactMembers(state)
   return state.distribution === 'k3s' && survivor !== undefined
     ? [playbook(state, 'Rebuild etcd. The last writes may be lost', 'restore', { from: survivor })]
-    : [playbook(state, restore, 'restore', { backup: 'DIRECTORY' })]
+    : [playbook(state, restore, 'restore', backupOption(state))]
 }
 
 export function damagedDatastores(state: Case): Diagnosis[] {

@@ -1,11 +1,13 @@
 import { addresses } from './address.js'
-import { crashes, quorum, silentApi, spaceAlarm, stopped, unfinishedRestore } from './control-plane.js'
+import { crashes, isStarting, silentApi, spaceAlarm, starting, stopped } from './control-plane.js'
 import { damagedDatastores, needsRestore } from './datastore.js'
 import { cordons, releases, skippedNodes } from './drift.js'
 import { certificates, clock, disks, runtimes } from './host.js'
+import { conditions, unlistedNodes, unreachableHosts } from './machines.js'
 import { blockedPorts, podNetwork } from './network.js'
+import { lostServers, quorum, unfinishedRestore } from './recovery.js'
 import { emptyTokens, stalledCaches } from './server.js'
-import { type Case, causes, type Diagnosis } from './types.js'
+import { type Case, causes, type Diagnosis, namesOf } from './types.js'
 
 /** The causes that stop a node, or make it crash. */
 const hostCauses: readonly Diagnosis['cause'][] = [
@@ -20,16 +22,26 @@ const hostCauses: readonly Diagnosis['cause'][] = [
 /** Finds the causes of a cluster's problems, in the order in which to repair them. It leaves out their consequences. */
 export function diagnose(state: Case): Diagnosis[] {
   const moved = addresses(state)
-  const ports = blockedPorts(
+  const startingHosts = namesOf(state.hosts.filter((patient) => isStarting(state, patient)))
+  const placed = conditions(
     state,
     moved.flatMap(({ hosts }) => hosts),
   )
+  // The repair of an address reaches all nodes, and a node that starts may still register.
+  const misplaced = placed.filter(
+    ({ cause, hosts }) =>
+      !(cause === 'stranded' && moved.length > 0) &&
+      !(['unregistered', 'rejected'].includes(cause) && hosts.every((host) => startingHosts.includes(host))),
+  )
+  const outside = misplaced.flatMap(({ hosts }) => hosts)
+  const ports = blockedPorts(state, [...moved.flatMap(({ hosts }) => hosts), ...startingHosts, ...outside])
   const ofHosts = [
     ...moved,
     ...ports,
     ...[clock, disks, runtimes, certificates, emptyTokens].flatMap((rule) => rule(state)),
   ]
-  const [lostQuorum, alarm] = [quorum(state), spaceAlarm(state)]
+  const lostQuorum = [...lostServers(state), ...quorum(state)]
+  const alarm = spaceAlarm(state)
   const damage = damagedDatastores(state)
   const explained = new Set(
     [...ofHosts, ...damage].flatMap(({ cause, hosts }) => (hostCauses.includes(cause) ? hosts : [])),
@@ -37,15 +49,20 @@ export function diagnose(state: Case): Diagnosis[] {
   const isApiBroken = lostQuorum.length + alarm.length > 0
   const isMissing = (host: string) => lostQuorum.some(({ hosts }) => hosts.includes(host))
   // Without etcd, the other servers crash or wait. Without an API, so do the agents.
-  const ownCrashes = crashes({
+  const unexplained = state.hosts.filter(
+    ({ host, server, unit }) =>
+      !explained.has(host) &&
+      !outside.includes(host) &&
+      (server ? !isApiBroken || isMissing(host) : unit === 'kubelet' || state.answered !== null),
+  )
+  const ownCrashes = [
+    ...starting({ ...state, hosts: unexplained }),
+    ...crashes({ ...state, hosts: unexplained.filter(({ host }) => !startingHosts.includes(host)) }),
+  ]
+  const ownStops = stopped({
     ...state,
-    hosts: state.hosts.filter(
-      ({ host, server, unit }) =>
-        !explained.has(host) &&
-        (server ? !isApiBroken || isMissing(host) : unit === 'kubelet' || state.answered !== null),
-    ),
+    hosts: state.hosts.filter(({ host }) => !isMissing(host) && !outside.includes(host)),
   })
-  const ownStops = stopped({ ...state, hosts: state.hosts.filter(({ host }) => !isMissing(host)) })
   const restore = unfinishedRestore(state)
   const others = needsRestore(state) ? [] : [...lostQuorum, ...alarm, ...ownCrashes, ...ownStops]
   const outages = restore.length > 0 ? restore : [...damage, ...others]
@@ -56,6 +73,8 @@ export function diagnose(state: Case): Diagnosis[] {
   return [
     ...faults,
     ...(explainsOutage ? [] : silentApi(state)),
+    ...unreachableHosts(state),
+    ...(restore.length > 0 ? [] : [...unlistedNodes(state), ...misplaced]),
     ...stalledCaches(state),
     ...skippedNodes(state),
     ...podNetwork(state),

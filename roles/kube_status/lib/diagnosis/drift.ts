@@ -4,6 +4,7 @@ import { isOlder, oldestFirst } from 'tsplay/roles/kube_cluster/lib/releases.js'
 import {
   type Case,
   type Diagnosis,
+  hostsByText,
   kubectlOf,
   manual,
   namesOf,
@@ -95,9 +96,9 @@ export function releases(state: Case): Diagnosis[] {
       cause: 'release',
       hosts: namesOf(differing),
       summary: `the version of ${hostList(namesOf(differing))} is ${isAhead ? 'newer' : 'older'} than that of the inventory`,
-      evidence: differing.map(
-        ({ host, installed, wanted }) => `${host} has ${installed}, the inventory ${wanted}`,
-      ),
+      evidence: [
+        ...hostsByText(differing, ({ installed, wanted }) => `has ${installed}, the inventory ${wanted}`),
+      ].map(([text, hosts]) => `${hostList(hosts)} ${text}`),
       steps: [
         ...(isAhead ? [manual(`Set ${state.distribution}_version: ${newest} in the inventory`)] : []),
         ...(needsUpgrade ? [playbook(state, 'Upgrade the older nodes', 'upgrade')] : []),

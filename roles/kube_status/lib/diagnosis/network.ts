@@ -3,11 +3,11 @@ import { type Case, type Diagnosis, manual, namesOf, playbook } from './types.js
 
 const maxEvidence = 6
 
-/** @param moved the hosts with a changed address, whose ports are silent for that reason */
-export function blockedPorts(state: Case, moved: readonly string[]): Diagnosis[] {
+/** @param explained the hosts whose ports are silent for another reason, such as a changed address */
+export function blockedPorts(state: Case, explained: readonly string[]): Diagnosis[] {
   const blocked = state.hosts
     .flatMap(({ host: from, blocked = [] }) => blocked.map((target) => ({ from, ...target })))
-    .filter(({ from, host }) => !moved.includes(from) && !moved.includes(host))
+    .filter(({ from, host }) => !explained.includes(from) && !explained.includes(host))
   if (blocked.length === 0) return []
   const hosts = [...new Set(blocked.flatMap(({ from, host }) => [from, host]))]
   const ports = [...new Set(blocked.map(({ port }) => `${port}/tcp`))].sort().join(', ')

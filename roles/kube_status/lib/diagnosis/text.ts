@@ -14,7 +14,7 @@ export const plainLine = ({ text, indent }: Line): string => ' '.repeat(indent) 
 
 const [maxDiagnoses, maxEvidence] = [10, 5]
 
-const stepLines = (steps: readonly Step[]): Line[] =>
+export const stepLines = (steps: readonly Step[]): Line[] =>
   steps.flatMap(({ text, command, run, hosts }, at) => [
     prose(`${at + 1}. ${text}${hosts.length > 0 ? ` (as root on ${hostList(hosts)})` : ''}`, 4),
     ...(command === null ? [] : [verbatim(run ? commandLine(run) : command, 7)]),

@@ -1,11 +1,46 @@
 import { joinWords } from 'tsplay/kit'
 import type { Distribution } from 'tsplay/roles/kube_cluster/lib/etcd-gateway.js'
+import type { Assessment } from 'tsplay/roles/kube_state/lib/assessment.js'
 import type { HostProbe } from '../probe.js'
 
 /** The causes, in the order in which to repair them. */
 export const causes = [
-  ...['clock', 'disk', 'inodes', 'address', 'port', 'runtime', 'token', 'certificates', 'restore', 'quorum'],
-  ...['datastore', 'etcd-space', 'crash', 'stopped', 'api', 'cache', 'skipped'],
+  ...[
+    'clock',
+    'disk',
+    'inodes',
+    'address',
+    'port',
+    'runtime',
+    'token',
+    'certificates',
+    'restore',
+    'servers-lost',
+    'quorum',
+  ],
+  ...[
+    'split',
+    'datastore',
+    'etcd-space',
+    'unreachable',
+    'foreign',
+    'starting',
+    'crash',
+    'stopped',
+    'api',
+    'cache',
+  ],
+  ...[
+    'unlisted',
+    'namesake',
+    'reinstalled',
+    'expelled',
+    'stranded',
+    'rejected',
+    'unregistered',
+    'new',
+    'skipped',
+  ],
   ...['pod-network', 'cordoned', 'release'],
 ] as const
 
@@ -84,7 +119,9 @@ export interface Case {
   /** The server that listed the nodes, or null. */
   readonly answered: string | null
   readonly cluster: string
-  readonly firstServer: string | null
+  readonly assessment?: Assessment | undefined
+  /** The newest backup of this cluster on the controller. */
+  readonly backup?: string | null
   /** The server that `api_endpoint` names, or else `api_endpoint`. */
   readonly endpoint: string | null
   /** The command line that a playbook is appended to. */
@@ -126,12 +163,23 @@ export const confirmedRestore = (state: Case, text: string, source: Options): St
 export const isFixedEndpoint = ({ distribution, endpoint }: Case, names: readonly string[]): boolean =>
   distribution === 'kubeadm' && endpoint !== null && names.includes(endpoint)
 
-/** Whether only scale.yaml can join these hosts: cluster.yaml refuses an empty first server of k3s. */
-export const needsScale = ({ distribution, firstServer }: Case, hosts: readonly string[]): boolean =>
-  distribution === 'k3s' && firstServer !== null && hosts.includes(firstServer)
+export const backupOption = ({ backup }: Case): Options => ({ backup: backup ?? 'DIRECTORY' })
 
 /** Quotes a word of a command only if the shell needs that. */
 export const shellWord = (word: string): string => (/^[\w/.,:@+-]+$/.test(word) ? word : joinWords([word]))
 
 export const kubectlOf = ({ distribution }: Case): string =>
   distribution === 'k3s' ? 'k3s kubectl' : 'kubectl --kubeconfig=/etc/kubernetes/admin.conf'
+
+/** Groups hosts by a text, so that it is printed once. */
+export function hostsByText<T extends { readonly host: string }>(
+  items: readonly T[],
+  textOf: (item: T) => string | null,
+): Map<string, string[]> {
+  const groups = new Map<string, string[]>()
+  for (const item of items) {
+    const text = textOf(item)
+    if (text !== null) groups.set(text, [...(groups.get(text) ?? []), item.host])
+  }
+  return groups
+}

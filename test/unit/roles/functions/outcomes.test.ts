@@ -84,8 +84,12 @@ it('a stale Node is not certain while an unread host may own it', () => {
     stdout: JSON.stringify({ items: ['one', 'a1', 'old'].map((name) => ({ metadata: { name } })) }),
   }
   const hostvars = { s1: { k3s_restore_node_name: 'one' }, A1: {}, a2: {} }
-  expect(k3sRestoredNodes(listed, ['s1', 'A1'], hostvars)).toMatchObject({ stale: ['old'], is_certain: true })
-  expect(k3sRestoredNodes(listed, ['s1', 'A1', 'a2'], hostvars).is_certain).toBe(false)
+  const hosts = Object.keys(hostvars).map((name) => ({ name, server: false, agent: true, addresses: [] }))
+  expect(k3sRestoredNodes(listed, hosts.slice(0, 2), hostvars)).toMatchObject({
+    stale: ['old'],
+    is_certain: true,
+  })
+  expect(k3sRestoredNodes(listed, hosts, hostvars).is_certain).toBe(false)
 })
 
 it('new CAs are taken from the subdirectory tls, and an agent compares only its two', () => {

@@ -97,6 +97,7 @@ export const samples: Readonly<Record<string, Sample>> = {
     preflight_targets: { ports: [], peers: [] },
     preflight_checks_balancer: false,
   },
+  other_cluster: { through: 'toBool(vars.other_cluster', kubeadm_backup_dir: '/none' },
   sqlite: backup,
   with_tls: backup,
 }

@@ -37,7 +37,11 @@ describe('the host of a node', () => {
     ['is not another node at its address', [joined('w', 'b', 'ip-a')], [null, 'w']],
     ['is not an empty host at its address', [empty('w', 'c', 'ip-a')], [null, null]],
     ['is the original, not its copy', [joined('copy', 'a', 'x', 'other'), joined('w', 'a')], ['w', null]],
-    ['is a reinstalled host with its name', [empty('w', 'a', 'ip-a'), empty('B', 'c')], ['w', 'B']],
+    [
+      'is a reinstalled host with its name and address',
+      [empty('w', 'a', 'ip-a'), empty('B', 'c', 'ip-b')],
+      ['w', 'B'],
+    ],
     ['is not a new host elsewhere with its host name', [empty('w', 'a')], [null, null]],
     ['is guessed for hosts that are down', [unread('A'), unread('w', 'ip-b')], ['A', 'w']],
     ['is never guessed against an answer', [unread('a', 'ip-a'), joined('w', 'a')], ['w', null]],
@@ -72,8 +76,8 @@ describe('the record of a node', () => {
   })
 })
 
-it('a dead node belongs to the reinstalled host with its host name', () => {
-  expect(viewOf([node('a', { ready: false })], [empty('w', 'a')])[0]!.host).toBe('w')
+it('a dead node does not belong to an empty host with only its name', () => {
+  expect(viewOf([node('a', { ready: false })], [empty('w', 'a')])[0]!.host).toBeNull()
 })
 
 describe('the node to remove', () => {

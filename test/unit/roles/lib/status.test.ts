@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { plainLine } from '../../../../roles/kube_status/lib/diagnosis/text.js'
-import { type ClusterItem, type HostView, statusOf } from '../../../../roles/kube_status/lib/status.js'
+import type { ClusterItem } from '../../../../roles/kube_status/lib/items.js'
+import { type HostView, statusOf } from '../../../../roles/kube_status/lib/status.js'
 import { statusLines, statusRows } from '../../../../roles/kube_status/lib/status-text.js'
 
 const linesOf = (...given: Parameters<typeof statusLines>) => statusLines(...given).map(plainLine)
@@ -29,13 +30,30 @@ const node = (name: string, conditions: Record<string, boolean>, more = {}): Clu
   },
   ...more,
 })
-const status = (hosts: HostView[], items: ClusterItem[] | null, asked = true) =>
-  statusOf({ distribution: 'k3s', cluster: 'c', hosts, items, asked, minDays: 30, now: new Date(0) })
+const withMember = (votes: boolean) => ({
+  machines: [],
+  unlisted: [],
+  needsRestore: false,
+  members: [{ name: 's1', host: 's1', isGone: false, votes }],
+})
+const status = (hosts: HostView[], items: ClusterItem[] | null, asked = true, votes?: boolean) =>
+  statusOf({
+    assessment: votes === undefined ? undefined : withMember(votes),
+    distribution: 'k3s',
+    cluster: 'c',
+    hosts,
+    items,
+    asked,
+    minDays: 30,
+    now: new Date(0),
+  })
 
 it('reports no problems for a cluster that matches the inventory', () => {
   const state = status(
     [view('s1'), view('a1')],
     [node('s1', { Ready: true, EtcdIsVoter: true }), node('a1', { Ready: true })],
+    true,
+    true,
   )
   expect(state.problems).toEqual([])
   expect(state.etcd).toEqual({ members: 1, voting: 1, quorum: 1 })
@@ -85,7 +103,7 @@ it('reports unhealthy nodes, etcd members and pods', () => {
     node('old', { Ready: true }),
   ]
   const pods = [pod('Succeeded', false), pod('Running', false), pod('Pending', false)]
-  const state = status([view('s1')], [...items, ...pods])
+  const state = status([view('s1')], [...items, ...pods], true, false)
   expect(state.problems).toEqual([
     's1: NotReady',
     's1: does not vote',
@@ -177,4 +195,18 @@ describe('a host that does not answer', () => {
     const { problems, nodes_not_in_inventory: unlisted } = withAddress('alias')
     expect([problems.at(-1), unlisted]).toEqual(['a1 could not be read, and may be the host of red', []])
   })
+})
+
+it('names a problem of several hosts once, with its code', () => {
+  const names = ['a1', 'a2', 'a3']
+  const { findings } = status(
+    names.map((name) => view(name)),
+    names.map((name) => node(name, { Ready: false })),
+  )
+  expect(findings).toMatchObject([{ code: 'not-ready', hosts: names }])
+})
+
+it('does not count a stale node as a member of etcd', () => {
+  const nodes = ['s1', 'old'].map((name) => node(name, { Ready: true, EtcdIsVoter: true }))
+  expect(status([view('s1')], nodes, true, true).etcd).toEqual({ members: 1, voting: 1, quorum: 1 })
 })

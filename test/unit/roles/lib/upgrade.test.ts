@@ -138,27 +138,11 @@ describe('version skew', () => {
   })
 })
 
-describe('the role and cluster membership of a host', () => {
-  const place: NonNullable<ChangeRequest['place']> = {
-    installed: 'server',
-    running: true,
-    first: false,
-    runningServers: ['s2'],
-    clusterNodes: ['s1', 's2'],
-    node: 's1',
-    nodeId: false,
-  }
-  it.each<[Partial<typeof place>, boolean, RegExp[]]>([
-    [{}, true, []],
-    [{ installed: null, running: false, clusterNodes: [] }, true, []],
-    [{ installed: null, running: false, first: true }, true, [/would create a second cluster next to s2/]],
-    [{ clusterNodes: ['x1', 'x2'] }, true, [/is a server of another cluster: reset it first/]],
-    [{ clusterNodes: ['x1', 'x2'], node: null }, true, []],
-    [{ nodeId: true }, true, [/with-node-id.*Use node-name instead/]],
-  ])('are validated: %j', (given, server, expected) => {
-    const { problems } = check({ server, from: null, to: null }, { place: { ...place, ...given } })
-    expect(asMessages(problems)).toEqual(expected.map((text) => expect.stringMatching(text)))
-  })
+it('refuses with-node-id', () => {
+  const problemsOf = (nodeId: boolean) =>
+    check({ server: true, from: null, to: null }, { place: { running: true, nodeId } }).problems
+  expect(problemsOf(false)).toEqual([])
+  expect(asMessages(problemsOf(true))).toEqual([expect.stringMatching(/with-node-id.*Use node-name instead/)])
 })
 
 describe('rollback to the previous release', () => {

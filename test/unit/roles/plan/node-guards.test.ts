@@ -57,7 +57,7 @@ describe('two of five servers are stopped', () => {
 })
 
 it('the plan reads the volumes if one node leaves and another is replaced', () => {
-  const { spec, state } = cluster(['s1', 'a1', { name: 'a2', is: 'new', node: {} }])
+  const { spec, state } = cluster(['s1', 'a1', { name: 'a2', is: 'new', node: { silent: true } }])
   const unread = { spec, state: { ...state, volumes: undefined } }
   expect(inTurn(unread, leave('a1'), { action: 'join', host: 'a2' }).needs).toEqual(['volumes'])
 })

@@ -56,7 +56,6 @@ function diagnosed(faults: Record<string, Fault | null>, more: Partial<Case> = {
     unreachable,
     tsplay: 'tsplay',
     cluster: 'shop',
-    firstServer: 's1',
     endpoint: 'balancer',
     timeout: 9,
     now: 1000,
@@ -126,7 +125,7 @@ describe('a damaged datastore', () => {
       'the first k3s server',
       { s1: ofK3s },
       { answered: 's2' },
-      ['remove-node.yaml -e node=s1', 'scale.yaml'],
+      ['remove-node.yaml -e node=s1', 'cluster.yaml'],
     ],
     [
       'the first kubeadm server',
@@ -202,7 +201,7 @@ it.each<[string, Partial<Case>, string[]]>([
   ['s2', apiDown, []],
   ['s1', { members: ['s1'], ...apiDown }, ['restore.yaml -e from=s1', 'cluster.yaml']],
   ['s1', { members: ['s1'] }, ['restore.yaml -e from=s1 -e confirm=shop', 'cluster.yaml']],
-  ['s1', { answered: 's2' }, ['remove-node.yaml -e node=node/s1', 'scale.yaml', 'cluster.yaml']],
+  ['s1', { answered: 's2' }, ['remove-node.yaml -e node=node/s1', 'cluster.yaml']],
   ['s2', kubeadm, ['remove-node.yaml -e node=node/s2', 'cluster.yaml']],
   ['s2', { ...kubeadm, endpoint: 's2' }, ['reset.yaml', 'cluster.yaml', confirmedRestore]],
   ['s2', { ...kubeadm, endpoint: '10.0.0.1' }, ['reset.yaml', 'cluster.yaml', confirmedRestore]],
@@ -289,8 +288,8 @@ describe('an unfinished restore', () => {
     expect(causes(faults, more)).toEqual(['restore'])
   })
 
-  it('is not reported if all nodes run', () => {
-    expect(causes({ s1: restoring })).toEqual([])
+  it('is reported although all nodes run', () => {
+    expect(causes({ s1: restoring })).toEqual(['restore'])
   })
 })
 
@@ -302,4 +301,11 @@ it.each([
   expect(diagnosed({ a1 }).find(({ cause }) => cause === 'skipped')?.evidence).toEqual([
     'a1 lacks the upgrade from v1.34.1 to v1.34.2; the inventory changes since that run',
   ])
+})
+
+it('reports a node as starting, and blames no firewall, until its start is overdue', () => {
+  const blocked = [{ host: 's2', address: '10.0.0.2', port: '6443' }]
+  const after = (seconds: number) =>
+    causes({ s2: { service: 'activating', probe: { startedSecondsAgo: seconds } }, a1: { blocked } })
+  expect([after(2), after(60)]).toEqual([['starting'], ['port']])
 })

@@ -1,0 +1,23 @@
+# yaml-language-server: $schema=../../.schemas/playbook.schema.json
+- part: Creates a cluster on empty servers, because a static pod unpacks the snapshot. kubeadm_restore has selected them.
+
+- import_playbook: prepare.yaml
+  vars: &rebuilt { kubeadm_mode: cluster, kubeadm_part_hosts: "<%= groups.kube_rebuilt ?? [] %>" }
+
+- import_playbook: ../shared/api-vip.yaml
+  when: groups.kube_rebuilt !== undefined
+
+- import_playbook: rollout.yaml
+  vars: *rebuilt
+
+- import_playbook: join.yaml
+
+- name: Read the new cluster
+  hosts: "<%= groups.kube_rebuilt ? kubeadm_hosts : [] %>"
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  vars: { kube_configures: false }
+  pre_tasks:
+    - import_role: { name: kube_plan, tasks_from: keep }
+  roles: [kube_survey]

@@ -1,0 +1,51 @@
+import { shellScript } from 'tsplay/kit'
+import { gatewayFunction } from 'tsplay/roles/kube_cluster/lib/etcd-gateway.js'
+import { kubectlFunction } from 'tsplay/roles/kube_modules/lib/args.js'
+
+/**
+ * Prints `nodes` or `error`, and then `members`, each before its output. Without a quorum, kubectl waits several times for
+ * its limit, so a watchdog ends it once etcd has had no leader for longer than an election takes.
+ */
+export const listScript = shellScript(
+  'k3s-cluster-info',
+  'probe',
+  ['kubectl', 'columns', 'gateway', 'limit', 'election'],
+  `${gatewayFunction}dir=$(mktemp -d) || exit 1
+trap 'rm -rf -- "$dir"' EXIT
+request() {
+  eval "exec $kubectl get \\"\\$@\\" --request-timeout=\${limit}s"
+}
+lacks_leader() {
+  [ -n "$gateway" ] && etcd maintenance/status '{}' | grep '"raftIndex"' | grep -qv '"leader":"[1-9]'
+}
+# Most of the time of a request is the start of kubectl, so both run at the same time.
+request --raw /db/info >"$dir/members" 2>"$dir/members-error" &
+members=$!
+request nodes -o "jsonpath=$columns" >"$dir/nodes" 2>"$dir/error" &
+nodes=$!
+{ sleep 2 && lacks_leader && sleep "$election" && lacks_leader && kill "$nodes" "$members"; } >/dev/null 2>&1 </dev/null &
+watchdog=$!
+wait "$nodes" 2>/dev/null
+status=$?
+kill "$watchdog" 2>/dev/null
+if [ "$status" = 0 ]; then
+  printf 'nodes\\n%s\\nmembers\\n' "$(cat "$dir/nodes")"
+  if wait "$members"; then cat "$dir/members"; else tail -n 1 "$dir/members-error"; fi
+else
+  kill "$members" 2>/dev/null
+  printf 'error\\n%s\\nmembers\\n' "$(tail -n 1 "$dir/error")"
+  if lacks_leader; then etcd cluster/member/list '{}' | tail -n 1; fi
+fi`,
+)
+
+/** Prints the servers that respond: an agentless server has no node, and a node stays Ready for a while after k3s has stopped. */
+export const pingScript = shellScript(
+  'k3s-ping',
+  'probe',
+  ['kubectl', 'urls', 'limit'],
+  `${kubectlFunction}set -f
+for url in $urls; do
+  { kube get --raw /ping --server "$url" "--request-timeout=\${limit}s" >/dev/null 2>&1 && echo "$url"; } &
+done
+wait`,
+)
