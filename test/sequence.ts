@@ -7,6 +7,7 @@ const inFolder = (folder: string, names: string): string[] =>
 const slowTests = [
   ...inFolder('nightly', 'life/faults k3s/standin roles/operations clusters/random clusters/broken'),
   ...inFolder('nightly/roles', 'recovery remove runtimes'),
+  ...inFolder('lab/clusters', 'losses-quorum losses-restore'),
   ...inFolder('e2e', 'transcripts'),
   ...inFolder('lab', 'life/life guards/guards'),
   ...inFolder('lab/roles', 'operations upgrade ownership adoption scale'),

@@ -5,6 +5,7 @@ import { isolateNetwork } from '../lab/network.js'
 import { createCanaries } from './canaries.js'
 import { buildIn, Cluster } from './cluster.js'
 import { installRustTools } from './defaults/rust-tools.js'
+import { k3sLosses } from './losses/scenario.js'
 import { secretsSteps } from './objects/packaged.js'
 import { objectsScenario } from './objects/scenario.js'
 import { traefikSteps } from './objects/traefik.js'
@@ -59,6 +60,7 @@ const names = Object.keys(topologies) as TopologyName[]
 describeScenarios('real', {
   ...Object.fromEntries(names.map((name) => [name, scenarioOf(name)])),
   tutorial: tutorialScenario(build.program),
+  losses: k3sLosses,
   objects: objectsScenario(true),
   encrypted: { ...objectsScenario(true), steps: secretsSteps, afterStep: async () => undefined },
   traefik: { ...objectsScenario(true), steps: traefikSteps, afterStep: async () => undefined },

@@ -17,6 +17,15 @@ it(
   noTimeout,
 )
 
+it(
+  'lost machines between other changes',
+  () => {
+    const replay = 'reinstall server-1, label r1, apply, remove-and-return server-2, apply, replace server-3'
+    return withCluster('ha', (subject) => randomOperations(subject, { ...settingsOf({ log }), replay }))
+  },
+  noTimeout,
+)
+
 /** The shortest forms of sequences that have failed. */
 const sequences: readonly (readonly ['single' | 'ha', string])[] = [
   ['ha', 'swap server-2 server-3, max-pods 101, apply'],

@@ -5,8 +5,13 @@ import { k3sHosts } from '../../lab/k3s/hosts.js'
 import type { Cluster } from '../cluster.js'
 
 /** Returns a function that creates a ConfigMap. Unlike kubectl, it never retries. */
-export async function configMapClient(cluster: Cluster, namespace: string) {
-  const { clusters, users } = parse(await cluster.sh('server-1', 'cat /etc/rancher/k3s/k3s.yaml'))
+export async function configMapClient(
+  cluster: Pick<Cluster, 'lab' | 'sh'>,
+  namespace: string,
+  server = 'server-1',
+  timeoutMs = 60_000,
+) {
+  const { clusters, users } = parse(await cluster.sh(server, 'cat /etc/rancher/k3s/k3s.yaml'))
   const pem = (name: string) =>
     Buffer.from({ ...clusters[0].cluster, ...users[0].user }[`${name}-data`], 'base64')
   const agent = new Agent({
@@ -15,14 +20,14 @@ export async function configMapClient(cluster: Cluster, namespace: string) {
     cert: pem('client-certificate'),
     key: pem('client-key'),
   })
-  const url = `https://${k3sHosts(cluster.lab).address('server-1')}:6443/api/v1/namespaces/${namespace}/configmaps`
+  const url = `https://${k3sHosts(cluster.lab).address(server)}:6443/api/v1/namespaces/${namespace}/configmaps`
   return (name: string, text = '') =>
     new Promise<void>((resolve, reject) => {
       const options = {
         agent,
         method: 'POST',
         headers: { 'content-type': 'application/json' },
-        signal: AbortSignal.timeout(60_000),
+        signal: AbortSignal.timeout(timeoutMs),
       }
       request(url, options, (response) =>
         response

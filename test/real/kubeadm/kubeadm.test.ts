@@ -1,4 +1,5 @@
 import { expect } from 'vitest'
+import { kubeadmLosses } from '../losses/scenario.js'
 import { packets } from '../network/packets.js'
 import { objectsScenario } from '../objects/scenario.js'
 import { describeScenarios, options, type Scenario } from '../scenario.js'
@@ -151,6 +152,10 @@ const effectsScenario: Scenario<Cluster> = {
 
 describeScenarios(
   'kubeadm',
-  { ...Object.fromEntries([...all, ['effects', effectsScenario] as const]), objects: objectsScenario(false) },
+  {
+    ...Object.fromEntries([...all, ['effects', effectsScenario] as const]),
+    objects: objectsScenario(false),
+    losses: kubeadmLosses,
+  },
   ['daily'],
 )

@@ -8,7 +8,7 @@ import { tsplay, tsplayApply } from './apply.js'
 import { type AnyCluster, isKubeadm } from './cluster.js'
 import { createVolume, directoryOf, imageOf } from './in-use.js'
 
-const readerPod = (image: string): string => `apiVersion: v1
+export const readerPod = (image: string): string => `apiVersion: v1
 kind: Pod
 metadata: { name: reader }
 spec:

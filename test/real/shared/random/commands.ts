@@ -1,7 +1,16 @@
 import fc from 'fast-check'
 import { boot, cut, fillDisk, swap } from './faults.js'
 import { writeInventory } from './inventory.js'
-import { badFlags, holder, isSettled, type Model, refusedMistakes, type Wanted, type World } from './model.js'
+import {
+  badFlags,
+  holder,
+  isSettled,
+  type Model,
+  refusedMistakes,
+  spare,
+  type Wanted,
+  type World,
+} from './model.js'
 import { writeData } from './observe.js'
 import { type Interruption, operate, operations } from './operations.js'
 import { repair } from './repair.js'
@@ -51,6 +60,25 @@ const interrupted = (by: Interruption['by'], weight: number): Kind => ({
     !(isSettled(model) && ['apply', 'cluster', 'upgrade'].includes(name!)) &&
     (by === 'kill' || model.full === undefined),
   run: (model, world, name, after) => operate(model, world, name!, { by, after: Number(after) }),
+})
+
+/** The loss of a machine that the cluster can do without, followed by its repair. */
+const loss = (
+  lose: (model: Model, world: World, host: string) => Promise<unknown>,
+  needsAddress = false,
+): Kind => ({
+  weight: 2,
+  choices: (hosts) => [hosts.map((host) => (host === holder ? spare : host))],
+  isAllowed: (model, host) =>
+    isSettled(model) &&
+    model.swapped === undefined &&
+    !(needsAddress && model.wanted.hasSpare) &&
+    (host === spare ? model.wanted.hasSpare === true : model.servers.length > 2),
+  async run(model, world, host) {
+    model.isHurt = true
+    await lose(model, world, host!)
+    await repair(model, world)
+  },
 })
 
 const weights: Record<string, number> = {
@@ -134,6 +162,16 @@ export const kinds: Readonly<Record<string, Kind>> = {
       model.mayBeDown = true
       return swap(model, world, a!, b!)
     },
+  }),
+  reinstall: loss((_, { cluster }, host) => cluster.lab.fresh(host)),
+  replace: loss(async (model, world, host) => {
+    await world.cluster.lab.fresh(host)
+    await swap(model, world, host, spare)
+  }, true),
+  'remove-and-return': loss(async (model, world, host) => {
+    await cut(model, world, host)
+    await world.cluster.play('remove-node', `node=${host}`)
+    await boot(model, world)
   }),
   repair: { weight: 22, isAllowed: ({ isHurt }) => isHurt, run: repair },
 }

@@ -31,6 +31,7 @@ function byHand(model: Model, world: World, text: string): Promise<unknown> {
   if (text.startsWith('Give the host')) return swapBack(model, world)
   // The inventory has followed the swap.
   if (text.startsWith('Set the new address')) return Promise.resolve()
+  if (text.startsWith('Wait up to a minute')) return sleep(15_000)
   if (text.startsWith('Wait up to')) return sleep(60_000)
   return assert.fail(`the advice does not fit any fault: ${text}`)
 }

@@ -1,0 +1,45 @@
+import { resolve } from 'node:path'
+import { stateOf } from '../../lab/lab.js'
+import { isolateNetwork } from '../../lab/network.js'
+import { buildIn } from '../cluster.js'
+import { options, type Scenario } from '../scenario.js'
+import { LossyCluster } from './cluster.js'
+import { recover } from './remedies.js'
+import { lossCases } from './table.js'
+import { refusesSecondCluster, whileClientWrites, withoutEachServer } from './without-server.js'
+
+const { program } = buildIn(resolve(options.tsplay ?? resolve(import.meta.dirname, '../../..')))
+
+const steps: Scenario<LossyCluster>['steps'] = {
+  create: (cluster) => cluster.create(['server-1', 'server-2', 'server-3'], ['agent-1', 'agent-2']),
+  ...lossCases,
+  'first-replaced': (cluster) => {
+    const replace = () => lossCases['first-replaced']!(cluster)
+    return cluster.isReal ? whileClientWrites(cluster, replace) : replace()
+  },
+  withoutEachServer,
+  refusesSecondCluster,
+  recover: async (cluster) => void (await recover(cluster)),
+}
+
+const shared = { open: (lab: LossyCluster['lab']) => new LossyCluster(lab, program), steps }
+
+/** Without `--k3s`, it runs on the stand-in. */
+export const k3sLosses: Scenario<LossyCluster> = {
+  ...shared,
+  lab: { nodes: 9, servers: 6, k3s: options.k3s },
+  prepare: (lab) => isolateNetwork(lab.dir, stateOf(lab.dir)),
+  order: [
+    'create',
+    ...Object.keys(lossCases).flatMap((name) =>
+      name === 'first-replaced' ? [name, 'withoutEachServer'] : name,
+    ),
+    'refusesSecondCluster',
+  ],
+}
+
+export const kubeadmLosses: Scenario<LossyCluster> = {
+  ...shared,
+  lab: { nodes: 8, servers: 6, kubeadm: true, k3s: '' },
+  order: ['create', 'agent-reinstalled', 'first-reinstalled', 'refusesSecondCluster', 'all-replaced'],
+}
