@@ -15,7 +15,7 @@ import {
 
 export const lab = openLab(ourLabDir())
 export const k3s = k3sHosts(lab)
-export const servers = ['server-1', 'server-2', 'server-3']
+const servers = ['server-1', 'server-2', 'server-3']
 export const hosts = [...servers, 'agent-1', 'agent-2']
 export const serverDir = '/var/lib/rancher/k3s/server'
 export const folder = join(lab.dir, 'guards')
