@@ -72,7 +72,7 @@ export function checkCharts(
     lasting: [],
     refusals: [],
   }
-  const isRecorded = cluster.indexOf(record.entries.map(({ object }) => object))
+  const isRecorded = cluster.isAmong(record.entries.map(({ object }) => object))
   const sparesNodes = request.changes_nodes && !request.creates_cluster
   const attempt = (step: ChartStep, ...warnings: Reason[]): void => {
     result.charts.push(step)

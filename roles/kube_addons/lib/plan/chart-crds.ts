@@ -24,7 +24,8 @@ function droppedVersions({ object, live }: Write): string[] {
 }
 
 function writeProblems(chart: KubeObject, write: Write): Problem[] {
-  const [{ name }, dropped] = [write.object.metadata, droppedVersions(write).join(', ')]
+  const { name } = write.object.metadata
+  const dropped = droppedVersions(write).join(', ')
   if (dropped)
     return [
       chartProblem(
@@ -49,7 +50,8 @@ export function planCrds({ request, cluster }: Situation, all: readonly ChartCrd
   const result = { updates: [] as ChartCrds[], lasting: [] as Problem[], refusals: [] as Problem[] }
   const asks = cluster.indexOf(request.crdCharts)
   for (const { chart, preview, writes: tried } of all) {
-    const [label, writes] = [cluster.labelOf(chart), tried.filter(differs)]
+    const label = cluster.labelOf(chart)
+    const writes = tried.filter(differs)
     if (!asks(chart)) {
       const names = someOf(
         writes.map(({ object }) => object.metadata.name),

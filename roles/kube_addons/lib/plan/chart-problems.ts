@@ -60,7 +60,9 @@ export function unfinishedProblem(
   cluster: Cluster,
   error?: string,
 ): Problem {
-  const [label, release, job] = [cluster.labelOf(chart), cluster.releaseOf(chart), jobOf(cluster.jobs, chart)]
+  const label = cluster.labelOf(chart)
+  const release = cluster.releaseOf(chart)
+  const job = jobOf(cluster.jobs, chart)
   if (state === 'pending') return refusal(`${label} is not installed yet: ${logAdvice(chart)}`)
   const isIdle = !isHelmChart(chart) || job?.hasSucceeded !== false
   const again = { text: 'Let Helm try again', command: 'apply' }

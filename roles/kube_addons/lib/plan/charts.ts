@@ -45,10 +45,8 @@ export function unfinishedState(
   cluster: Cluster,
   isRead = true,
 ): 'failed' | 'pending' | undefined {
-  const [release, job] = [
-    cluster.releaseOf(chart),
-    isHelmChart(chart) ? jobOf(cluster.jobs, chart) : undefined,
-  ]
+  const release = cluster.releaseOf(chart)
+  const job = isHelmChart(chart) ? jobOf(cluster.jobs, chart) : undefined
   if (release?.status === 'failed') return 'failed'
   if (job && !job.hasSucceeded) return job.failures > 0 || release?.failures.length ? 'failed' : 'pending'
   // Nothing continues an interrupted run of Helm.
@@ -61,7 +59,8 @@ function changesOnlyPolicy(
   installed: string | undefined,
 ): boolean {
   if (!isChartConfig(object) && !(isHelmChart(object) && live)) return false
-  const [before, after] = [chartSpec(live), chartSpec(predicted)]
+  const before = chartSpec(live)
+  const after = chartSpec(predicted)
   const ignored = { failurePolicy: null, ...(after.version === installed && { version: null }) }
   return (
     before.failurePolicy !== after.failurePolicy &&
@@ -87,13 +86,11 @@ function controllerSteps(
     .filter((chart) => !isBeingUninstalled(cluster.get(chart) ?? chart, situation))
     // A bootstrap chart may provide the network that the Jobs of the others need.
     .sort((a, b) => Number(chartSpec(b).bootstrap ?? false) - Number(chartSpec(a).bootstrap ?? false))
-  const isPackaged = cluster.indexOf(request.packaged.map(packagedChart))
-  const isRequested = cluster.indexOf(request.objects)
+  const isPackaged = cluster.isAmong(request.packaged.map(packagedChart))
+  const isRequested = cluster.isAmong(request.objects)
   /** Whether the first installation has values of the inventory. */
   const hasFirstValues = (chart: KubeObject): boolean =>
-    request.creates_cluster &&
-    isRequested(configOf(chart)) !== undefined &&
-    isFirstConfig(cluster.get(configOf(chart)))
+    request.creates_cluster && isRequested(configOf(chart)) && isFirstConfig(cluster.get(configOf(chart)))
   const idleState = (chart: KubeObject): ChartStep['state'] | undefined => {
     const { hasSucceeded = false, failures = 0 } = jobOf(cluster.jobs, chart) ?? {}
     // The Job of Traefik fails until that of its CRDs has finished.
@@ -146,7 +143,7 @@ export function protectedObjects(
   { requested }: Entries,
   charts: readonly KubeObject[],
 ): KubeObject[] {
-  const isRequested = cluster.indexOf([...requested.map(({ object }) => object), ...request.unmanaged])
+  const isRequested = cluster.isAmong([...requested.map(({ object }) => object), ...request.unmanaged])
   const cascade = cascadeOf(cluster)
   return [
     ...new Set(charts.flatMap(cluster.renderedBy).flatMap((object) => cluster.get(object) ?? [])),

@@ -59,7 +59,8 @@ function ranEarlier(job: KubeObject, situation: Situation): boolean {
 /** Returns `ran` for the entry of a requested object. */
 export function lastRun(job: KubeObject, situation: Situation): string | undefined {
   if (!isExpiring(job)) return undefined
-  const [live, { ran } = {}] = [situation.cluster.get(job), entryOf(job, situation)]
+  const live = situation.cluster.get(job)
+  const { ran } = entryOf(job, situation) ?? {}
   if (!live) return ran ?? (ranEarlier(job, situation) ? jobDigest(job) : undefined)
   if (resultOf(live) === 'Failed') return 'failed'
   return ran && ran !== 'failed' ? ran : jobDigest(job)

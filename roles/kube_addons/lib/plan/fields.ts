@@ -112,7 +112,8 @@ const annotate = (object: KubeObject, more: Readonly<Record<string, string>>): K
       }
 
 function samePackage(object: KubeObject, live: KubeObject): Path[] {
-  const [wanted, stored] = [chartSpec(object).chartContent, chartSpec(live).chartContent]
+  const wanted = chartSpec(object).chartContent
+  const stored = chartSpec(live).chartContent
   return isHelmChart(object) && wanted && stored && archiveDigest(wanted) === archiveDigest(stored)
     ? [['spec', 'chartContent']]
     : []

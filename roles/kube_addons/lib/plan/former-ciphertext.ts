@@ -15,7 +15,7 @@ function storedTexts(live: KubeObject, cluster: Cluster): string[] {
 
 /** Up to 0.7.0, a `!vault` value reached the cluster undecrypted. An application may have taken that text as its password. */
 export function ciphertextWarnings({ record, cluster }: Situation, { requested }: Entries): Problem[] {
-  const wasDecrypted = cluster.indexOf(
+  const wasDecrypted = cluster.isAmong(
     record.entries.flatMap(({ object, isEncrypted }) => (isEncrypted ? object : [])),
   )
   return requested

@@ -52,7 +52,7 @@ export function inputWarnings(
   { deleted }: Removals,
   changes: boolean,
 ): string[] {
-  const isRecorded = cluster.indexOf(record.entries.map(({ object }) => object))
+  const isRecorded = cluster.isAmong(record.entries.map(({ object }) => object))
   const deletesAll =
     deleted.some(({ isExplicit }) => !isExplicit) && !requested.some(({ object }) => isRecorded(object))
   const [, lacking] = request.checkout

@@ -40,7 +40,8 @@ export const changedImages = (keys: readonly Setting[]): string[] =>
   keys.flatMap(({ name, before, after }) => {
     if (!name.endsWith('.image') || !after) return []
     const split = (image: string) => /^(.*?)(?::([^:/@]+))?(@.*)?$/s.exec(image)!.slice(1)
-    const [[from, oldTag], [to, newTag]] = [split(before ?? ''), split(after)]
+    const [from, oldTag] = split(before ?? '')
+    const [to, newTag] = split(after)
     if (from === to && oldTag !== newTag)
       return `${to!.split('/').at(-1)} ${oldTag ?? 'latest'} → ${newTag ?? 'latest'}`
     return (before ? `${before} → ${after}` : after).replace(/(@sha256:\w{12})\w+/g, '$1')

@@ -42,7 +42,7 @@ export function managerOf(
   if (marks[addonLabel] === undefined || isFirstConfig(live)) return undefined
   if (!marks['objectset.rio.cattle.io/owner-gvk']?.endsWith('Kind=Addon')) return 'a controller'
   const addon = addonOf(marks['objectset.rio.cattle.io/owner-name'] ?? '')
-  const isOurs = cluster.indexOf([file ?? [], request.files, record.files].flat().map(addonOf))(addon)
+  const isOurs = cluster.isAmong([file ?? [], request.files, record.files].flat().map(addonOf))(addon)
   return isOurs || !cluster.get(addon) ? undefined : `the k3s manifest ${addon.metadata.name}`
 }
 
@@ -142,18 +142,16 @@ function ownershipOf(
   known: ReadonlyMap<string, Entry>,
 ): (wanted: Wanted) => boolean | undefined {
   const ourCharts = [...known.values()].filter(({ object, ours }) => ours && isChart(object))
-  const isOurRelease = cluster.indexOf(
+  const isOurRelease = cluster.isAmong(
     ourCharts.flatMap(({ object }) => cluster.releaseOf(cluster.get(object)!) ?? []),
   )
-  const isRecorded = cluster.indexOf(record.entries.map(({ object }) => object))
+  const isRecorded = cluster.isAmong(record.entries.map(({ object }) => object))
   /** tsplay owns new objects, its own unrecorded objects, and the objects of its charts. */
   const mayClaim = (object: KubeObject): boolean => {
     const live = cluster.get(object)
     if (!live) return !(isHelmChart(object) && cluster.releaseOf(object))
     return (
-      isPolicyOnly(live) ||
-      (isFirstConfig(live) && !record.live) ||
-      isOurRelease(markedRelease(live) ?? live) !== undefined
+      isPolicyOnly(live) || (isFirstConfig(live) && !record.live) || isOurRelease(markedRelease(live) ?? live)
     )
   }
   return ({ object, file }) => {

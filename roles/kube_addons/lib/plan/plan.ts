@@ -15,7 +15,7 @@ import { someOf } from './names.js'
 import { type Entries, entriesOf } from './ownership.js'
 import { policyWarnings } from './policy.js'
 import type { Deletion, Removals } from './removal/decide.js'
-import { discardAdvice } from './removal/decide.js'
+import { discardAdvice } from './removal/verdict.js'
 import { planRemovals } from './removals.js'
 import { autoscalerWarnings, scalingLosses } from './replicas.js'
 import type { Situation } from './situation.js'
@@ -110,8 +110,8 @@ export function planOf(forecast: Forecast): Plan {
     charts,
     blocking: [blocking],
   } = checked
-  const isTried = cluster.indexOf(charts.map(({ chart }) => chart))
-  const isSkipped = cluster.indexOf(steps.flatMap(({ chart }) => (isTried(chart) ? [] : chart)))
+  const isTried = cluster.isAmong(charts.map(({ chart }) => chart))
+  const isSkipped = cluster.isAmong(steps.flatMap(({ chart }) => (isTried(chart) ? [] : chart)))
   const crds = planCrds(
     forecast,
     (forecast.crds ?? []).filter(({ chart }) => !isSkipped(chart)),
@@ -136,8 +136,8 @@ export function planOf(forecast: Forecast): Plan {
       (operator || !live.metadata.deletionTimestamp) && (isExplicit || !blocking),
   )
   const postponed = others.filter((deletion) => !deleted.includes(deletion)).map(({ live }) => live)
-  const isPostponed = cluster.indexOf(postponed)
-  const hasCrds = cluster.indexOf(crds.updates.map(({ chart }) => chart))
+  const isPostponed = cluster.isAmong(postponed)
+  const hasCrds = cluster.isAmong(crds.updates.map(({ chart }) => chart))
   const staying = [
     ...entries.requested.map((entry): Entry => (hasCrds(entry.object) ? { ...entry, hasCrds: true } : entry)),
     ...removals.kept,

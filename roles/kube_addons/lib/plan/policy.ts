@@ -12,6 +12,7 @@ import {
   packagedChart,
 } from '../kinds.js'
 import type { Cluster } from '../state/cluster.js'
+import type { Entry } from '../state/record.js'
 import { configuredChart } from './leaving-charts.js'
 import { type Entries, isPolicyOnly, managerOf } from './ownership.js'
 import type { Situation } from './situation.js'
@@ -44,10 +45,12 @@ export function heldAt(chart: KubeObject, version: string | undefined): KubeObje
 
 /** A new policy makes Helm upgrade the chart. It keeps its installed version until the user next changes it. */
 function withHeldVersion(chart: KubeObject, cluster: Cluster): KubeObject {
-  const [live, spec] = [cluster.get(chart), chartSpec(chart)]
+  const live = cluster.get(chart)
+  const spec = chartSpec(chart)
   const installed = cluster.releaseOf(chart)?.chart.version
   if (!live) return chart
-  const [before, requested] = [chartSpec(live), spec.version ?? '']
+  const before = chartSpec(live)
+  const requested = spec.version ?? ''
   const isSameChart = (['chart', 'repo', 'version'] as const).every((key) => before[key] === spec[key])
   const held = heldAt(chart, before.version)
   const isHeld =
@@ -73,20 +76,18 @@ const fileObjects = ({ request }: Situation): KubeObject[] =>
 /** Returns the objects to apply: the requested ones with a policy, and a HelmChartConfig without values for each dropped one. */
 export function objectsWithPolicy(situation: Situation, { dropped }: Entries): KubeObject[] {
   const { request, cluster } = situation
-  const [find, isListed] = [
-    cluster.indexOf(request.objects),
-    cluster.indexOf([...request.unmanaged, ...request.absent]),
-  ]
-  const isDropped = cluster.indexOf(dropped.map(({ object }) => object))
-  const emptied = dropped
-    .filter(
-      ({ object, ours, file }) =>
-        ours && file === undefined && isChartConfig(object) && request.scope !== 'nothing',
-    )
-    .filter((entry) => !isListed(entry.object) && !managerOf(cluster.get(entry.object)!, entry, situation))
-    .flatMap(({ object }) =>
-      configuredChart(object, situation) && !isDropped(chartOfConfig(object)) ? object : [],
-    )
+  const find = cluster.indexOf(request.objects)
+  const isListed = cluster.isAmong([...request.unmanaged, ...request.absent])
+  const isDropped = cluster.isAmong(dropped.map(({ object }) => object))
+  const isOurConfig = (entry: Entry): boolean => {
+    const { object, ours, file } = entry
+    if (!ours || file !== undefined || !isChartConfig(object)) return false
+    return !isListed(object) && !managerOf(cluster.get(object)!, entry, situation)
+  }
+  const keepsItsChart = (config: KubeObject): boolean =>
+    configuredChart(config, situation) !== undefined && !isDropped(chartOfConfig(config))
+  const configs = request.scope === 'nothing' ? [] : dropped.filter(isOurConfig)
+  const emptied = configs.map(({ object }) => object).filter(keepsItsChart)
   return [...request.objects, ...emptied].map((object) => {
     if (!isHelmChart(object) && !isChartConfig(object)) return object
     const chart = find(chartOfConfig(object))
@@ -101,7 +102,7 @@ export function objectsWithPolicy(situation: Situation, { dropped }: Entries): K
 /** Returns the missing and outdated HelmChartConfigs of packaged charts. They are not recorded, so anyone may add values to them. */
 export function packagedConfigs(situation: Situation): KubeObject[] {
   const { request, cluster } = situation
-  const isTaken = cluster.indexOf([
+  const isTaken = cluster.isAmong([
     ...situation.record.entries.map(({ object }) => object).filter(cluster.get),
     ...request.objects,
     ...request.absent,
@@ -110,7 +111,8 @@ export function packagedConfigs(situation: Situation): KubeObject[] {
   ])
   return request.packaged.map(packagedChart).flatMap((chart) => {
     const config = configOf(chart)
-    const [live, failurePolicy] = [cluster.get(config), inheritedPolicy(config, cluster)]
+    const live = cluster.get(config)
+    const failurePolicy = inheritedPolicy(config, cluster)
     const isDue = live
       ? isPolicyOnly(live) &&
         !managerOf(live, { object: config }, situation) &&
@@ -133,8 +135,10 @@ export function policyWarnings(
     chartSpec(object).failurePolicy
   return [...entries.filter(isHelmChart), ...request.packaged.map(packagedChart)].flatMap((chart) => {
     const deciding = current(configOf(chart)) ?? current(chart)
-    if (!deciding || policyOf(chosen(deciding)) || policyOf(chosen(chart)) === 'reinstall') return []
-    if ((policyOf(deciding) ?? policyOf(current(chart)) ?? 'reinstall') !== 'reinstall') return []
+    if (!deciding) return []
+    const isUsersChoice = Boolean(policyOf(chosen(deciding))) || policyOf(chosen(chart)) === 'reinstall'
+    const policy = policyOf(deciding) ?? policyOf(current(chart)) ?? 'reinstall'
+    if (isUsersChoice || policy !== 'reinstall') return []
     return `${cluster.labelOf(deciding)} lets k3s uninstall the chart, with its data, if an upgrade fails: set its spec.failurePolicy to ${inheritedPolicy(configOf(chart), cluster)}`
   })
 }

@@ -11,15 +11,13 @@ import type { Situation } from './situation.js'
 /** Returns the entries for the time of the run, so that an interrupted run loses track of no object. */
 export function interimEntries(cluster: Cluster, { entries, replaced, protects }: Plan): Entry[] {
   const known = [...entries.requested, ...entries.dropped]
-  const [isKnown, isReplaced] = [
-    cluster.indexOf(known.map(({ object }) => object)),
-    cluster.indexOf(replaced.map(({ live }) => live)),
-  ]
+  const isKnown = cluster.isAmong(known.map(({ object }) => object))
+  const isReplaced = cluster.isAmong(replaced.map(({ live }) => live))
   const ourCharts =
     protects.length > 0
       ? known.flatMap(({ object, ours }) => (ours && isChart(object) && cluster.get(object)) || [])
       : []
-  const isOurs = cluster.indexOf(
+  const isOurs = cluster.isAmong(
     ourCharts.flatMap(cluster.renderedBy).filter((object) => !isKeptByHelm(object)),
   )
   return [

@@ -3,10 +3,25 @@ import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
 import { isChart, isHelmChart, releaseOf } from '../kinds.js'
 import { type ChartStep, isSuccessor, upgrades } from './charts.js'
 import type { Entries } from './ownership.js'
-import { Decisions, type Deletion, noRemovals, type Removals } from './removal/decide.js'
-import { addEffects, isForgotten, mayTakeOver, type Operator, useOf } from './removal/in-use.js'
-import { type Inquiry, inquiryOf } from './removal/inquiry.js'
+import {
+  type Deletion,
+  decideFile,
+  decideMove,
+  decideSource,
+  joinRemovals,
+  keepEntries,
+  type Removals,
+} from './removal/decide.js'
+import { dependenciesOf } from './removal/dependencies.js'
+import {
+  isForgotten,
+  mayTakeOver,
+  type Operator,
+  reasonToKeepOperator,
+  withOperatorEffects,
+} from './removal/in-use.js'
 import { type LeavingSource, leavingSources } from './removal/sources.js'
+import type { RemovalContext } from './removal/verdict.js'
 import type { Situation } from './situation.js'
 
 /** Returns the HelmCharts whose release moves to another namespace. k3s would leave the former release running. */
@@ -29,14 +44,14 @@ const incomingObjects = (steps: readonly ChartStep[]): KubeObject[] =>
 function stoppingSources(
   sources: readonly LeavingSource[],
   steps: readonly ChartStep[],
-  { cluster }: Situation,
-  inquiry: Inquiry,
+  context: RemovalContext,
 ) {
+  const { cluster, dependencies } = context
   const hasSuccessor = (live: KubeObject): boolean =>
     isChart(live) && steps.some((step) => isSuccessor(step, live, cluster))
   return sources
-    .filter((source) => !isForgotten(source, inquiry) && !source.members.some(hasSuccessor))
-    .map((source) => ({ ...source, ...inquiry.usageOf(source) }))
+    .filter((source) => !isForgotten(source, context) && !source.members.some(hasSuccessor))
+    .map((source) => ({ ...source, ...dependencies.usageOf(source) }))
 }
 
 /**
@@ -46,14 +61,14 @@ function stoppingSources(
 function keepUsed(
   candidates: readonly Operator[],
   decide: Decide,
-  reasonToKeep: (operator: Operator, removals: Removals) => Problem | undefined,
+  context: RemovalContext,
 ): { removals: Removals; inUse: ReadonlyMap<Operator, Problem> } {
   const inUse = new Map<Operator, Problem>()
   while (true) {
     const removals = decide([...inUse.keys()])
     const known = inUse.size
     for (const operator of candidates.filter((each) => !inUse.has(each))) {
-      const reason = reasonToKeep(operator, removals)
+      const reason = reasonToKeepOperator(operator, removals, context)
       if (reason) inUse.set(operator, reason)
     }
     if (inUse.size === known) return { removals, inUse }
@@ -70,7 +85,7 @@ function deletionsAfterTakeover(
 ): Deletion[] {
   const staying = held.filter((operator) => !steps.some((step) => mayTakeOver(step, operator)))
   if (staying.length === held.length) return []
-  const isDecided = cluster.indexOf(deleted.map(({ live }) => live))
+  const isDecided = cluster.isAmong(deleted.map(({ live }) => live))
   return decide(staying)
     .deleted.filter(({ live }) => !isDecided(live))
     .map((deletion) => ({ ...deletion, needsSuccessor: true }))
@@ -97,35 +112,44 @@ export function planRemovals(
   const sources = leavingSources(situation, entries)
   const files = record.files.filter((name) => !request.files.includes(name))
   const moved = movedCharts(situation)
-  if (sources.length + files.length + moved.length + request.discard_sources.length === 0) return noRemovals()
+  if (sources.length + files.length + moved.length + request.discard_sources.length === 0)
+    return joinRemovals([])
 
-  const inquiry = inquiryOf(situation, entries, incomingObjects(steps))
-  const isOurs = cluster.indexOf(entries.requested.flatMap(({ object, ours }) => (ours ? object : [])))
+  const dependencies = dependenciesOf(situation, entries, incomingObjects(steps))
+  const context: RemovalContext = { ...situation, dependencies, droppedFiles: files }
+  const isOurs = cluster.isAmong(entries.requested.flatMap(({ object, ours }) => (ours ? object : [])))
   const decide: Decide = (held) => {
-    const decisions = new Decisions(situation, inquiry, files)
-    for (const source of sources)
-      if (held.some((operator) => operator.entries === source.entries)) decisions.keep(source.entries)
-      else decisions.decide(source)
-    for (const name of files) decisions.decideFile(name)
-    for (const live of moved) decisions.move(live, isOurs(live) !== undefined)
-    return decisions.result
+    const isHeld = (source: LeavingSource): boolean =>
+      held.some((operator) => operator.entries === source.entries)
+    const ofSources = joinRemovals(
+      sources.map((source) =>
+        isHeld(source) ? keepEntries(source.entries, context) : decideSource(source, context),
+      ),
+    )
+    const emptiedFiles = files.filter((name) => !ofSources.kept.some(({ file }) => file === name))
+    return joinRemovals([
+      ofSources,
+      ...emptiedFiles.map((name) => decideFile(name, context)),
+      ...moved.map((live) => decideMove(live, isOurs(live), context)),
+    ])
   }
 
-  const stopping = stoppingSources(sources, steps, situation, inquiry)
-  const { removals, inUse } = keepUsed(
-    stopping.filter(({ isOperator, consents }) => isOperator || consents.length > 0),
-    decide,
-    (operator, decided) => useOf(operator, decided, situation, inquiry),
-  )
-  removals.deleted.push(...deletionsAfterTakeover(removals, [...inUse.keys()], steps, decide, situation))
-  for (const operator of stopping)
-    if (!inUse.has(operator)) addEffects(operator, removals, situation, inquiry)
+  const stopping = stoppingSources(sources, steps, context)
+  const candidates = stopping.filter(({ isOperator, consents }) => isOperator || consents.length > 0)
+  const { removals: certain, inUse } = keepUsed(candidates, decide, context)
+  const conditional = deletionsAfterTakeover(certain, [...inUse.keys()], steps, decide, situation)
+  const removals = stopping
+    .filter((operator) => !inUse.has(operator))
+    .reduce(
+      (all, operator) => withOperatorEffects(all, operator, context),
+      joinRemovals([certain, { deleted: conditional }]),
+    )
 
   return {
     ...removals,
     warnings: [...removals.warnings, ...inUse.values(), ...unusedConsents(situation, sources)],
     deleted: removals.deleted.map((deletion) =>
-      isChart(deletion.live) ? { ...deletion, leaves: inquiry.leftBy(deletion.live) } : deletion,
+      isChart(deletion.live) ? { ...deletion, leaves: dependencies.leftBy(deletion.live) } : deletion,
     ),
   }
 }

@@ -110,7 +110,7 @@ function deletionLine(deletion: Deletion, plan: Plan, cluster: Cluster): Planned
 export function plannedObjects(plan: Plan, situation: Situation): PlannedObject[] {
   const { request, cluster } = situation
   const hideOf = hidingOf(situation)
-  const isChartSecret = cluster.indexOf(request.chartSecrets)
+  const isChartSecret = cluster.isAmong(request.chartSecrets)
   const origins = new Map(plan.entries.requested.map(({ object, origin }) => [cluster.idOf(object), origin]))
   const written = (write: Write, note?: string): PlannedObject => {
     const loss = lossNote(scalingLosses(write, cluster))

@@ -16,12 +16,12 @@ export interface Waits {
 
 export function planWaits({ request, record, cluster }: Situation, { requested }: Entries): Waits {
   const releases = request.objects.filter(isChart).map(releaseOf)
-  const isRequested = cluster.indexOf([
+  const isRequested = cluster.isAmong([
     ...requested.map(({ object }) => object),
     ...releases,
     ...request.packaged.map(packagedChart),
   ])
-  const isUnmanaged = cluster.indexOf([
+  const isUnmanaged = cluster.isAmong([
     ...request.unmanaged,
     ...request.unmanaged.filter(isChart).map(releaseOf),
   ])
@@ -30,7 +30,7 @@ export function planWaits({ request, record, cluster }: Situation, { requested }
     if (!live || isUnmanaged(object)) return false
     return deletedUid
       ? uidOf(live) === deletedUid && !isRequested(object)
-      : request.wait && Boolean(isRequested(object))
+      : request.wait && isRequested(object)
   }
   const awaitsHelm = ({ object, deletedUid }: Wait): boolean =>
     !deletedUid && isChart(object) && unfinishedState(cluster.get(object)!, cluster) !== undefined

@@ -65,7 +65,7 @@ export function planWrites(
   const { request, cluster } = situation
   const result: Writes = { bases: [], early: [], late: [], refusals: [] }
   const changed = writes.map(({ object }) => object)
-  const isChanged = cluster.indexOf(changed)
+  const isChanged = cluster.isAmong(changed)
   const newKinds = new Set(changed.filter(isCrd).map(definedKind))
   const installs = steps.length > 0 || awaitsFiles
   const chartNamespaces = steps

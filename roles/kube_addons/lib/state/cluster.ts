@@ -47,6 +47,12 @@ export class Cluster {
     return (object) => byId.get(this.idOf(object))
   }
 
+  /** Returns a function that tells whether an object is one of these. */
+  isAmong(objects: readonly KubeObject[]): (object: KubeObject) => boolean {
+    const ids = new Set(objects.map(this.idOf))
+    return (object) => ids.has(this.idOf(object))
+  }
+
   get = (object: KubeObject): KubeObject | undefined => this.#objects.get(this.idOf(object))
 
   releaseOf = (chart: KubeObject): Release | undefined => this.get(releaseOf(chart)) as Release | undefined

@@ -1,12 +1,14 @@
 import { type Problem, refusal } from 'tsplay/kit'
+import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
 import { groupOf, hasFinalizers, isChart, isKeptByHelm, isWorkload } from '../../kinds.js'
 import type { ChartStep } from '../charts.js'
 import { allOf, someOf } from '../names.js'
-import type { Situation } from '../situation.js'
-import { discardAdvice, isConsented, type Removals } from './decide.js'
-import type { Inquiry, Usage } from './inquiry.js'
+import type { Deletion, Removals } from './decide.js'
+import type { Usage } from './dependencies.js'
 import type { LeavingSource } from './sources.js'
+import { discardAdvice, isConsented, type RemovalContext, reasonToForget } from './verdict.js'
 
+/** A leaving source, with the custom resources (`instances`) and the volumes that it serves. */
 export type Operator = LeavingSource & Usage
 
 const unlistedNames = ({ unlisted }: Usage): string[] =>
@@ -21,30 +23,34 @@ export function mayTakeOver({ chart, host, preview }: ChartStep, { instances }: 
 }
 
 /** Whether the operator keeps running without tsplay. */
-export function isForgotten({ entries, isExplicit }: LeavingSource, inquiry: Inquiry): boolean {
+export function isForgotten({ entries, isExplicit }: LeavingSource, context: RemovalContext): boolean {
   const running = entries.filter(({ object }) => isWorkload(object) || isChart(object))
-  return !isExplicit && (running.length > 0 ? running : entries).every(inquiry.reasonToForget)
+  return (
+    !isExplicit && (running.length > 0 ? running : entries).every((entry) => reasonToForget(entry, context))
+  )
 }
 
 /** Returns why an operator must stay, if these deletions leave something that needs it. */
-export function useOf(
+export function reasonToKeepOperator(
   operator: Operator,
   { deleted }: Removals,
-  situation: Situation,
-  inquiry: Inquiry,
+  context: RemovalContext,
 ): Problem | undefined {
-  const { request, cluster } = situation
+  const { request, cluster, dependencies } = context
   const { label, name, instances, ownInstances, volumes, consents } = operator
-  const isForced = isConsented(situation, operator)
-  if (operator.isExplicit || (isForced && consents.length === 0)) return undefined
+  const isForced = isConsented(context, operator)
+  const isDiscardedWithAll = isForced && consents.length === 0
+  if (operator.isExplicit || isDiscardedWithAll) return undefined
   // An object that is already being deleted waits for its operator.
-  const goes = cluster.indexOf(
+  const isDeleted = cluster.isAmong(
     deleted
-      .flatMap(({ live }) => inquiry.cascade(live))
+      .flatMap(({ live }) => dependencies.cascade(live))
       .filter(({ metadata }) => !metadata.deletionTimestamp),
   )
-  const requested = (isForced ? ownInstances : instances).flatMap(inquiry.cascade).filter(inquiry.isWanted)
-  const users = isForced ? requested : [...volumes, ...instances].filter((live) => !goes(live))
+  const requested = (isForced ? ownInstances : instances)
+    .flatMap(dependencies.cascade)
+    .filter(dependencies.isWanted)
+  const users = isForced ? requested : [...volumes, ...instances].filter((live) => !isDeleted(live))
   const names = [
     ...users.map(cluster.labelOf),
     ...(isForced && request.discard_data ? [] : unlistedNames(operator)),
@@ -64,49 +70,58 @@ export function useOf(
   )
 }
 
-/** Adds the objects that go before their operator, and names what loses it. */
-export function addEffects(
+const riskOf = (text: string, names: readonly string[]): string[] =>
+  names.length > 0 ? [`${text}: ${allOf(names)}`] : []
+
+/** Returns the removals with the objects that go before their operator, and with the names of what loses it. */
+export function withOperatorEffects(
+  removals: Removals,
   operator: Operator,
-  result: Removals,
-  situation: Situation,
-  inquiry: Inquiry,
-): void {
-  const { cluster } = situation
+  context: RemovalContext,
+): Removals {
+  const { cluster, dependencies } = context
   const { label, instances, ownInstances, volumes, members, consents } = operator
-  const lives = result.deleted.map(({ live }) => live)
-  if (!lives.some((live) => members.includes(live))) return
-  const [goes, isRendered] = [
-    cluster.indexOf(lives.flatMap(inquiry.cascade)),
-    cluster.indexOf(lives.filter(isChart).flatMap(cluster.renderedBy)),
-  ]
-  const isNamed = consents.length > 0 && isConsented(situation, operator)
+  const listed = removals.deleted.map(({ live }) => live)
+  if (!listed.some((live) => members.includes(live))) return removals
+  const isDeleted = cluster.isAmong(listed.flatMap(dependencies.cascade))
+  const isRendered = cluster.isAmong(listed.filter(isChart).flatMap(cluster.renderedBy))
+  const isDiscarded = (live: KubeObject): boolean =>
+    consents.length > 0 && isConsented(context, operator) && ownInstances.includes(live)
   // Helm would delete the objects of a chart at the same time as their operator.
-  const first = instances.filter(
-    (live) =>
-      (isNamed && ownInstances.includes(live)) ||
-      (hasFinalizers(live) &&
-        (lives.includes(live) || (isRendered(live) && !isKeptByHelm(live) && goes(live)))),
-  )
-  for (const live of first) {
-    const at = result.deleted.findIndex((each) => each.live === live)
-    const [own] = at < 0 ? [] : result.deleted.splice(at, 1)
-    result.deleted.unshift({ live, losses: inquiry.losses(live), ...own, operator: label })
-  }
-  const risk = (text: string, names: readonly string[]): void =>
-    void (names.length > 0 && result.risks.push(`${text}: ${allOf(names)}`))
+  const isUninstalled = (live: KubeObject): boolean =>
+    isRendered(live) && !isKeptByHelm(live) && isDeleted(live)
+  const needsFinalizing = (live: KubeObject): boolean =>
+    hasFinalizers(live) && (listed.includes(live) || isUninstalled(live))
+  const first = instances.filter((live) => isDiscarded(live) || needsFinalizing(live))
+  const deletionOf = (live: KubeObject): Deletion => ({
+    live,
+    losses: dependencies.losses(live),
+    ...removals.deleted.find((each) => each.live === live),
+    operator: label,
+  })
   const others = instances.filter(
-    (live) => !first.includes(live) && !lives.includes(live) && !isRendered(live),
+    (live) => !first.includes(live) && !listed.includes(live) && !isRendered(live),
   )
-  const withCrd = others.filter((live) => goes(cluster.crdOf(live)))
-  risk(`these volumes lose their driver with ${label}`, volumes.map(cluster.labelOf))
-  risk(`these objects are deleted with the CRDs of ${label}`, withCrd.map(cluster.labelOf))
-  risk(
-    `the deletion hangs if only ${label} removes the finalizers of`,
-    withCrd.filter(hasFinalizers).map(cluster.labelOf),
-  )
-  if (members.some(isWorkload))
-    risk(`these objects lose their operator with ${label}`, [
-      ...others.filter((live) => !goes(live)).map(cluster.labelOf),
-      ...unlistedNames(operator),
-    ])
+  const withCrd = others.filter((live) => isDeleted(cluster.crdOf(live)))
+  const orphans = [
+    ...others.filter((live) => !isDeleted(live)).map(cluster.labelOf),
+    ...unlistedNames(operator),
+  ]
+  return {
+    ...removals,
+    deleted: [
+      ...first.toReversed().map(deletionOf),
+      ...removals.deleted.filter(({ live }) => !first.includes(live)),
+    ],
+    risks: [
+      ...removals.risks,
+      ...riskOf(`these volumes lose their driver with ${label}`, volumes.map(cluster.labelOf)),
+      ...riskOf(`these objects are deleted with the CRDs of ${label}`, withCrd.map(cluster.labelOf)),
+      ...riskOf(
+        `the deletion hangs if only ${label} removes the finalizers of`,
+        withCrd.filter(hasFinalizers).map(cluster.labelOf),
+      ),
+      ...riskOf(`these objects lose their operator with ${label}`, members.some(isWorkload) ? orphans : []),
+    ],
+  }
 }

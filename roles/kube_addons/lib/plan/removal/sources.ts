@@ -42,9 +42,9 @@ const shortName = (entry: Entry): string =>
   isOwnSource(entry) ? entry.object.metadata.name : manifestName(entry)
 
 /** Returns the names of a source. A chart also has `NAMESPACE/NAME`, which it needs if another source has its name. */
-const namesOf = (first: Entry, lives: readonly KubeObject[]): string[] => [
+const namesOf = (first: Entry, existing: readonly KubeObject[]): string[] => [
   shortName(first),
-  ...(isOwnSource(first) ? lives : [])
+  ...(isOwnSource(first) ? existing : [])
     .flatMap((chart) => [releaseOf(chart), chart])
     .map(({ metadata }) => `${metadata.namespace}/${metadata.name}`),
 ]
@@ -54,24 +54,22 @@ export function leavingSources(
   { request, record, cluster }: Situation,
   { dropped, requested }: Entries,
 ): LeavingSource[] {
-  const [isRequested, isAbsent] = [
-    cluster.indexOf(requested.map(({ object }) => object)),
-    cluster.indexOf(request.absent),
-  ]
+  const isRequested = cluster.isAmong(requested.map(({ object }) => object))
+  const isAbsent = cluster.isAmong(request.absent)
   const labelOf = (entry: Entry): string =>
     isOwnSource(entry) ? cluster.labelOf(entry.object) : `manifest ${manifestName(entry)}`
   const remaining = new Set(record.entries.filter(({ object }) => isRequested(object)).map(labelOf))
-  const livesOf = (entries: readonly Entry[]): KubeObject[] =>
+  const existingObjects = (entries: readonly Entry[]): KubeObject[] =>
     entries.flatMap(({ object }) => cluster.get(object) ?? [])
-  const leaving = livesOf(dropped)
+  const leaving = existingObjects(dropped)
   const sourcesOf = (all: readonly Entry[], isExplicit: boolean): LeavingSource[] =>
     [...new Set(all.map(labelOf))].map((label) => {
       const entries = all.filter((entry) => labelOf(entry) === label)
-      const lives = livesOf(entries)
-      const provided = lives.filter(isChart).flatMap(cluster.providedBy)
-      const members = [...new Set([...lives, ...provided.flatMap((object) => cluster.get(object) ?? [])])]
+      const existing = existingObjects(entries)
+      const provided = existing.filter(isChart).flatMap(cluster.providedBy)
+      const members = [...new Set([...existing, ...provided.flatMap((object) => cluster.get(object) ?? [])])]
       const others = all.filter((entry) => labelOf(entry) !== label)
-      const names = namesOf(entries[0]!, lives).filter(
+      const names = namesOf(entries[0]!, existing).filter(
         (name) => !isOwnSource(entries[0]!) || !others.some((entry) => shortName(entry) === name),
       )
       return {

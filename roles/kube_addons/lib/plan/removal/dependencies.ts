@@ -1,9 +1,7 @@
 import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
-import { isChart, isChartConfig, isCrd, isData, isWorkload, markedRelease, releaseOf } from '../../kinds.js'
-import type { Entry } from '../../state/record.js'
+import { isChart, isCrd, isData, isWorkload, markedRelease, releaseOf } from '../../kinds.js'
 import { cascadeOf } from '../cascade.js'
-import { configuredChart } from '../leaving-charts.js'
-import { type Entries, managerOf } from '../ownership.js'
+import type { Entries } from '../ownership.js'
 import type { Situation } from '../situation.js'
 import { accessOf } from './access.js'
 import { crdsControlledBy, crdsServedBy, providesDriver, volumesOf } from './operators.js'
@@ -19,13 +17,13 @@ export interface Usage {
   readonly unlisted: readonly string[]
 }
 
-export type Inquiry = ReturnType<typeof inquiryOf>
+export type Dependencies = ReturnType<typeof dependenciesOf>
 
 /**
- * Returns the questions that a removal asks about an object.
+ * Returns what depends on an object, and what its deletion takes with it. It decides nothing.
  * @param incoming the objects of the charts that the run will install first
  */
-export function inquiryOf(
+export function dependenciesOf(
   situation: Situation,
   { requested, dropped }: Entries,
   incoming: readonly KubeObject[],
@@ -37,21 +35,19 @@ export function inquiryOf(
   const rendered = charts.flatMap(cluster.renderedBy)
   const provided = charts.flatMap(cluster.providedBy)
   const wanted = [...objects, ...charts.map(releaseOf), ...rendered, ...request.unmanaged.filter(cluster.get)]
-  const [isWanted, isProvided, isUnmanaged] = [
-    cluster.indexOf(wanted),
-    cluster.indexOf(provided),
-    cluster.indexOf(request.unmanaged),
-  ]
+  const isWanted = cluster.isAmong(wanted)
+  const isInRequestedChart = cluster.isAmong(provided)
+  const isUnmanaged = cluster.isAmong(request.unmanaged)
   const cascade = cascadeOf(cluster, wanted)
   const staying = [...wanted, ...provided, ...incoming].map((object) => current(object) ?? object)
-  const stays = cluster.indexOf(staying)
+  const stays = cluster.isAmong(staying)
   const accessOfAll = (all: readonly KubeObject[]) =>
     cluster.indexOf(all.filter(isWorkload).flatMap((workload) => accessOf(workload, cluster)))
   const wasUsed = accessOfAll(dropped.flatMap(({ object }) => cluster.get(object) ?? []))
   const isUsed = accessOfAll(staying)
   // A role that only leaving workloads use controls nothing, even if it stays.
   const working = staying.filter((object) => !wasUsed(object) || isUsed(object))
-  const hasController = cluster.indexOf(crdsControlledBy(working))
+  const hasController = cluster.isAmong(crdsControlledBy(working))
   /** The objects of a release that someone else has created again. */
   const replacedIn = (chart: KubeObject): KubeObject[] =>
     cascade(chart)
@@ -63,6 +59,9 @@ export function inquiryOf(
   return {
     cascade,
     isWanted,
+    isInRequestedChart,
+    isUnmanaged,
+    /** Names the data that a deletion takes with it. */
     losses: (live: KubeObject): string[] =>
       [
         ...new Set([
@@ -70,10 +69,11 @@ export function inquiryOf(
           ...(isChart(live) ? replacedIn(live) : []),
         ]),
       ].map(cluster.labelOf),
+    /** Names the requested objects that a deletion takes with it. */
     dependents: (live: KubeObject): string[] => cascade(live).slice(1).filter(isWanted).map(cluster.labelOf),
     /** Returns the CRDs that outlive an uninstall, and that nothing requests. */
     leftBy: (chart: KubeObject): string[] => {
-      const isTaken = cluster.indexOf(cascade(chart))
+      const isTaken = cluster.isAmong(cascade(chart))
       return cluster
         .providedBy(chart)
         .filter((crd) => isCrd(crd) && cluster.get(crd) && !isTaken(crd) && !stays(crd))
@@ -81,11 +81,12 @@ export function inquiryOf(
     },
     /** A CRD or a driver that a requested source serves has moved, and does not count. */
     usageOf({ members, parts, isPartial }: LeavingSource): Usage & { readonly isOperator: boolean } {
-      const [isControlled, isMember] = [cluster.indexOf(crdsControlledBy(parts)), cluster.indexOf(members)]
+      const isControlled = cluster.isAmong(crdsControlledBy(parts))
+      const isMember = cluster.isAmong(members)
       const hasMoved = (crd: KubeObject): boolean =>
-        Boolean(isControlled(crd) ? hasController(crd) && (stays(crd) || !isMember(crd)) : stays(crd))
+        isControlled(crd) ? hasController(crd) && (stays(crd) || !isMember(crd)) : stays(crd)
       const crds = crdsServedBy(parts, cluster).filter((crd) => !hasMoved(crd))
-      const isServed = cluster.indexOf(crds)
+      const isServed = cluster.isAmong(crds)
       const instances = crds.length > 0 ? cluster.all().filter((live) => isServed(cluster.crdOf(live))) : []
       const successors = working.filter((object) => !isServed(object))
       const all = volumesOf(cluster)
@@ -101,18 +102,6 @@ export function inquiryOf(
         volumes,
         unlisted: crds.map(({ metadata }) => metadata.name).filter((name) => cluster.unlisted.has(name)),
       }
-    },
-    reasonToForget(entry: Entry): string | undefined {
-      const live = cluster.get(entry.object)!
-      if (isUnmanaged(live)) return 'it has state: unmanaged'
-      if (isProvided(live)) return 'a requested chart has it'
-      const manager = managerOf(live, entry, situation)
-      if (manager) return `${manager} manages it`
-      if (!entry.ours) return 'tsplay did not create it'
-      const chart = isChartConfig(live) && entry.file === undefined && configuredChart(live, situation)
-      if (!chart) return undefined
-      const isRecorded = cluster.indexOf(situation.record.entries.map(({ object }) => object))
-      return !isWanted(chart) && !isRecorded(chart) ? 'only its failure policy remains' : undefined
     },
   }
 }
