@@ -31,7 +31,7 @@ export function kubeChartFiles(
 
 /** `bootstrap` is accepted and ignored: Helm runs on the server, so it needs no pod to install a chart. */
 function refuseSpec({ spec }: Chart): void {
-  const other = Object.keys(spec ?? {}).find((key) => key !== 'bootstrap')
+  const other = Object.keys(spec ?? {}).find((key) => key !== 'bootstrap' && key !== 'plainHTTP')
   if (other !== undefined) throw new Error(`spec.${other} is for the Helm controller of k3s: remove it`)
 }
 
@@ -47,6 +47,12 @@ export const k3sSecretValuesProblems = pure((charts: readonly Chart[], release?:
       ),
     ),
 )
+
+const loginOf = (username?: string, password?: string) =>
+  // A password from a file or a vault may end with a line break.
+  username && password
+    ? { login: { username: String(username), password: String(password).replace(/\r?\n$/, '') } }
+    : {}
 
 /** Wraps an object for k3s's Helm controller as a source for kube_objects. */
 const helmObject = (label: string, kind: string, name: string, spec: unknown, state = 'present') => ({
@@ -71,6 +77,7 @@ export const k3sCharts = pure(({ cluster_charts: charts }: { cluster_charts: rea
   (charts ?? []).map((chart) => ({
     ...helmObject(`chart ${chart.name}`, 'HelmChart', chart.name, specOf(chart), chart.state),
     ...(chart.values_layers && { values_layers: chart.values_layers }),
+    ...loginOf(chart.username, chart.password),
     ...(chart.update_crds && { update_crds: chart.update_crds }),
   })),
 )
@@ -95,6 +102,9 @@ export const kubeHelmArguments = pure(
     content,
     update_crds,
     values_layers,
+    username,
+    password,
+    spec,
   }: Chart) => ({
     name,
     chart_ref: chart ?? name,
@@ -107,6 +117,8 @@ export const kubeHelmArguments = pure(
     state: state ?? 'present',
     ...(content && { content }),
     ...(values_layers && { values_layers }),
+    ...loginOf(username, password),
+    ...(Object(spec).plainHTTP === true && { plain_http: true }),
     ...(update_crds && { update_crds }),
   }),
 )

@@ -60,7 +60,7 @@ export const k3sUnclearManifests = pure(
           origins.length !== 1 ||
           !isKnown ||
           !ignoredFields.optional().safeParse(item.ignore_fields).success ||
-          !['present', 'absent', 'unmanaged', undefined].includes(item.state)
+          !['present', 'initial', 'absent', 'unmanaged', undefined].includes(item.state)
         )
       })
       .map((item) => JSON.stringify({ ...item, origin: undefined })),
@@ -96,8 +96,8 @@ export const kubeManifestProblems = (
   playbookDir: string,
   inventoryDir?: string,
 ): Problem[] =>
-  sources.flatMap(({ file, origin = '' }) => {
-    if (typeof file !== 'string') return []
+  sources.flatMap(({ file, state, origin = '' }) => {
+    if (typeof file !== 'string' || state === 'unmanaged') return []
     markVolatile()
     const path = kubeInventoryPath(file, playbookDir, inventoryDir)
     const place = { setting: 'cluster_manifests', path: [origin] }
@@ -146,17 +146,20 @@ export const k3sManifests = pure(
           origin: origin ?? originOf(label),
           ...(ignore_fields && { ignore_fields }),
         }
+        // The record knows the objects of an unmanaged file.
+        const isNeeded = state !== 'unmanaged'
         try {
           if (objects)
             return { ...source, objects: objects.flatMap((object) => objectsIn(object, () => label)) }
-          if (isEncrypted(label, text)) return { ...source, objects: [], ciphertext: text }
+          if (isEncrypted(label, text))
+            return { ...source, objects: [], ...(isNeeded && { ciphertext: text }) }
           return {
             ...source,
             objects: parseOnce(label, text),
-            file: text.trim() === '' ? 'empty' : 'read',
+            file: isNeeded && text.trim() === '' ? 'empty' : 'read',
           }
         } catch (error) {
-          return { ...source, objects: [], error: (error as Error).message }
+          return { ...source, objects: [], ...((isNeeded || objects) && { error: (error as Error).message }) }
         }
       },
     ),
@@ -174,8 +177,12 @@ export const k3sManifestTexts = ({
   inventory_dir?: string
   k3s_addons_fetched?: LoopResult<ManifestSource>
 }) =>
-  sources.map(({ file, url }) => {
-    if (file !== undefined) return readStoredFile(kubeInventoryPath(file, dir, inventoryDir))
+  sources.map(({ file, url, state }) => {
+    if (file !== undefined) {
+      const path = kubeInventoryPath(file, dir, inventoryDir)
+      const isGone = state === 'unmanaged' && !statSync(path, { throwIfNoEntry: false })?.isFile()
+      return isGone ? '' : readStoredFile(path)
+    }
     return (fetched?.results ?? []).find(({ item }) => item.url === url)?.content ?? ''
   })
 

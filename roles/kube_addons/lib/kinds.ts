@@ -68,6 +68,8 @@ export interface ChartSpec {
   readonly targetNamespace?: string
   readonly createNamespace?: boolean
   readonly failurePolicy?: string
+  readonly authSecret?: { readonly name: string }
+  readonly dockerRegistrySecret?: { readonly name: string }
   readonly bootstrap?: boolean
   readonly valuesSecrets?: readonly { readonly name: string; readonly ignoreUpdates?: boolean }[]
 }
@@ -83,6 +85,9 @@ export function markedRelease({ metadata: { annotations = {} } }: KubeObject): K
   const { 'meta.helm.sh/release-name': name, 'meta.helm.sh/release-namespace': namespace } = annotations
   return name && namespace ? releaseReference(namespace, name) : undefined
 }
+
+/** The controller of k3s ignores a HelmChart with this annotation. */
+export const unmanagedAnnotation = 'helmcharts.helm.cattle.io/unmanaged'
 
 export const keepAnnotation = 'helm.sh/resource-policy'
 

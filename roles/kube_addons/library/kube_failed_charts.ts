@@ -8,11 +8,11 @@ import { unfinishedProblem } from '../lib/plan/chart-problems.js'
 import { unfinishedState } from '../lib/plan/charts.js'
 import { hangingServices } from '../lib/plan/leaving-charts.js'
 import { isPolicyOnly } from '../lib/plan/ownership.js'
+import { loadRecord } from '../lib/run/record.js'
 import { hasSecretValues } from '../lib/secrets/chart-secrets.js'
 import { Cluster } from '../lib/state/cluster.js'
 import { readHeads } from '../lib/state/heads.js'
 import { jobError, jobOf, readJobs } from '../lib/state/jobs.js'
-import { readRecord, recordObject } from '../lib/state/record.js'
 import { listHelmCharts, readMore } from '../lib/state/survey.js'
 
 /** Helm creates a missing object again in any upgrade. */
@@ -62,8 +62,7 @@ export const kubeFailedCharts = defineModule({
       : [[], [], []]
     cluster.add(found)
     cluster.jobs = jobs
-    const [stored] = controller ? [] : await getObjects(client, [recordObject({ entries: [], files: [] })])
-    const { entries } = readRecord(stored ? JSON.stringify(stored) : '')
+    const entries = controller ? [] : (await loadRecord(client)).entries
     const recorded = entries.map(({ object }) => object)
     const isEncrypted = cluster.indexOf(entries.flatMap((entry) => (entry.isEncrypted ? entry.object : [])))
     const charts = [...cluster.all().filter(isHelmChart), ...recorded.filter(isRelease)].filter(

@@ -17,6 +17,7 @@ import { type Forecast, type Plan, planOf } from '../lib/plan/plan.js'
 import { plannedObjects, requestedObjects } from '../lib/plan/text.js'
 import { execute } from '../lib/run/execute.js'
 import { readForecast } from '../lib/run/forecast.js'
+import { readHandOver } from '../lib/run/hand-over.js'
 import { readFirstPreviews } from '../lib/run/previews.js'
 import { decryptRequest } from '../lib/secrets/decrypt.js'
 import { hidingOf } from '../lib/secrets/hiding.js'
@@ -123,7 +124,9 @@ export const kubeObjects = defineModule({
         warnings: [...uncheckedWarnings(steps), ...obstacles],
       }
     }
-    const forecast = await readForecast(clientOf(host, args), request, readRecord(args.record))
+    const client = clientOf(host, args)
+    const record = readRecord(args.record)
+    const forecast = await readForecast(client, await readHandOver(client, request, record), record)
     const plan = planOf(forecast)
     return {
       inputs,
@@ -161,15 +164,17 @@ export const kubeObjects = defineModule({
       ({ object }) => object.kind === 'DaemonSet' || chartSpec(object).bootstrap,
     )
     const execution = { host, client: clientOf(host, args), request, cluster, mayAddNetwork, warnings: [] }
-    const { record, files } = await execute(execution, plan, forecast.record).catch((error: unknown) => {
-      throw error instanceof ModuleFailure
-        ? new ModuleFailure(error.message, {
-            error: error.message,
-            problems: error.problems ?? [asProblem(error.message)],
-            changed: true,
-          })
-        : error
-    })
+    const { record, files } = await execute(execution, plan, forecast.record, requestOf(args)).catch(
+      (error: unknown) => {
+        throw error instanceof ModuleFailure
+          ? new ModuleFailure(error.message, {
+              error: error.message,
+              problems: error.problems ?? [asProblem(error.message)],
+              changed: true,
+            })
+          : error
+      },
+    )
     const rest = { ...record, files: record.files.filter((name) => !files.includes(name)) }
     return {
       notes: shownWarnings([...plan.lasting, ...execution.warnings]),

@@ -7,7 +7,7 @@ argument_specs:
         elements: raw
         description: >-
           Objects of the cluster: files or directories on your machine, URLs, objects, or mappings of file, url (and sha256) or objects,
-          with namespace, ignore_fields and state (present, absent or unmanaged). Relative paths start in the directory of the inventory.
+          with namespace, ignore_fields and state (present, initial, absent or unmanaged). Relative paths start in the directory of the inventory.
       cluster_charts:
         type: list
         elements: dict
@@ -16,13 +16,15 @@ argument_specs:
           name: { type: str, required: true, description: Name of the HelmChart in kube-system and of the Helm release. }
           chart: { type: str, description: 'Name of the chart in the repository, the URL of a .tgz file or of an OCI registry (oci://), or a path. Default: name.' }
           repo: { type: str, description: The URL of the repository. }
+          username: { type: str, description: The user name for the repository or the OCI registry. }
+          password: { type: str, description: Its password or token. }
           version: { type: str, description: 'Version of the chart. Default: the newest.' }
           namespace: { type: str, default: default, description: Namespace of the Helm release. It is created if it does not exist. }
           values: { type: raw, description: 'The values, as a mapping or as YAML text.' }
           values_files: { type: list, elements: str, description: 'Files with values. Later files override earlier ones, and values overrides all. Relative paths start in the directory of the inventory.' }
           update_crds: { type: bool, default: false, description: 'Apply the CRDs in crds/ of the chart before an upgrade. Helm never updates them.' }
           force_conflicts: { type: bool, default: false, description: 'With Helm 4: overwrite fields that another manager has changed.' }
-          state: { type: str, choices: [present, unmanaged], default: present, description: 'With unmanaged, tsplay forgets the chart and leaves it installed.' }
+          state: { type: str, choices: [present, initial, unmanaged], default: present, description: 'With initial, tsplay installs it once for each cluster. With unmanaged, it forgets the chart and leaves it installed.' }
           spec: { type: dict, default: {}, description: 'Other fields of the HelmChart spec: bootstrap, timeout, failurePolicy, authSecret, …' }
       k3s_traefik_values: { type: raw, context: { types: [str, dict] }, description: 'Values for the Traefik of k3s, as a mapping or as YAML text.' }
       cluster_namespaces:

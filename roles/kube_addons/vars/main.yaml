@@ -7,7 +7,7 @@ k3s_addons_speaker: <%= kube_api_host ?? kube_api_servers[0] %>
 # The manifests, normalized to mappings with file, url or objects.
 k3s_addons_sources: <%= kubeExpandDirectories(k3sManifestSources({ cluster_manifests }), k3s_addons_dir, vars.inventory_dir) %>
 k3s_addons_invalid_sources: <%= k3sUnclearManifests({ k3s_addons_sources }) %>
-k3s_addons_remote: <%= k3s_addons_sources.filter(item => item.url !== undefined) %>
+k3s_addons_remote: <%= k3s_addons_sources.filter(item => item.url !== undefined && item.state !== 'unmanaged') %>
 k3s_addons_checksum_mismatches: >-
   <%= k3sAlteredManifests({ k3s_addons_fetched: vars.k3s_addons_fetched }) %>
 # The first directory for relative manifest paths. The second is that of the inventory.

@@ -33,6 +33,13 @@ const features: readonly Feature[] = [
     file: 'lib/input/chart-files.ts',
     appliedWith: 'kube_addons',
   })),
+  ...['cluster_charts', 'cluster_manifests'].map((setting) => ({
+    setting,
+    isRequested: someItem((item) => item.state === 'initial' || ('username' in item && 'password' in item)),
+    role: 'kube_addons',
+    file: 'lib/handover/initial.ts',
+    appliedWith: 'kube_addons',
+  })),
   ...Object.entries({
     k3s_cluster: 'functions/snapshots.ts',
     k3s_server: 'tasks/backups.yaml',

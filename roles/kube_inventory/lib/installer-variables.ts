@@ -53,7 +53,7 @@ export const technoTim: ReadonlyMap<string, Unsupported> = new Map([
   ...entries(
     `metal_lb_type metal_lb_mode metal_lb_ip_range metal_lb_speaker_tag_version metal_lb_controller_tag_version
     metal_lb_available_timeout metal_lb_bgp_my_asn metal_lb_bgp_peer_asn metal_lb_bgp_peer_address`,
-    'the ServiceLB of k3s, or MetalLB in cluster_charts',
+    'the ServiceLB of k3s, or MetalLB in cluster_charts, as in the example inventories/gitops.yaml',
   ),
   ...entries(
     `calico_iface calico_ebpf calico_tag calico_encapsulation cilium_iface cilium_mode cilium_tag cilium_hubble cilium_bgp

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto'
 import { expect } from 'vitest'
 import { AddonModel } from './addons.js'
 import { type Draw, edits, type Item, isClaim, objectOf, varsOf, type Wish, without } from './edits.js'
+import { GitOpsModel } from './gitops.js'
 import type { Site } from './site.js'
 
 type Live = Record<string, { uid: string; value: string }>
@@ -67,12 +68,12 @@ class Model {
 }
 
 /** The edits that involve more than the inventory. */
-const eventsOf = (site: Site, model: Model, addons: AddonModel, previous: Wish) => ({
+const eventsOf = (site: Site, model: Model, addons: AddonModel, gitOps: GitOpsModel, previous: Wish) => ({
   revert: () => (previous === model.wish ? undefined : previous),
   async failUpgrade({ wish, pick }: Draw) {
     if (wish.charts.length === 0) return undefined
     const vars = varsOf(site, wish, addons.manifests(), pick(wish.charts))
-    expect(await site.fails(vars)).toContain('in_valid')
+    expect(await site.fails(gitOps.extend(vars))).toContain('in_valid')
     await model.expectHelmRuns(site, vars.cluster_charts)
     return wish
   },
@@ -111,10 +112,16 @@ export async function randomEdits(site: Site, steps: number, seed: number): Prom
   const [model, prefix] = [new Model(), `r${seed}-`]
   let previous = model.wish
   const addons = new AddonModel(site, `addon${seed}`)
+  const gitOps = new GitOpsModel(site)
   await addons.apply(varsOf(site, previous, addons.manifests()))
   for (let step = 1; step <= steps; ) {
     const { wish } = model
-    const all = { ...edits, ...eventsOf(site, model, addons, previous), ...addons.edits }
+    const all = {
+      ...edits,
+      ...eventsOf(site, model, addons, gitOps, previous),
+      ...addons.edits,
+      ...gitOps.edits,
+    }
     const edit = pick([
       ...Object.keys(all),
       'add',
@@ -123,6 +130,8 @@ export async function randomEdits(site: Site, steps: number, seed: number): Prom
       'move',
       'move',
       'addChart',
+      'bootstrap',
+      'fluxUpgrades',
     ])! as keyof typeof all
     const sources = [
       'inline',
@@ -140,7 +149,8 @@ export async function randomEdits(site: Site, steps: number, seed: number): Prom
     console.error(`seed ${seed}, step ${step++}: ${edit}`)
     const expected = model.advance(next, earlier ?? (await readLive(site, prefix)))
     const vars = varsOf(site, next, addons.manifests())
-    await addons.apply(vars, edit === 'discard')
+    await addons.apply(gitOps.extend(vars), edit === 'discard')
+    await gitOps.expectCluster()
     await model.expectHelmRuns(site, vars.cluster_charts)
     model.wish = next
     expect(await readLive(site, prefix)).toEqual(expected)

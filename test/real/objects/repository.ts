@@ -30,10 +30,17 @@ export async function publish(
   await runOrThrow(helm, ['repo', 'index', '.'], { cwd })
 }
 
-/** Serves the files of a directory, with version 1.0.0 of the chart. */
+export const login = { username: 'ann', password: "PLANTED $login'" }
+
+/** Serves the files of a directory, with version 1.0.0 of the chart. Below `/private/`, they need the login. */
 export async function startRepository(dir: string, address: string, port = 0) {
   await publish(dir, '1.0.0')
-  const server = createServer(({ url }, response) => {
+  const server = createServer(({ url, headers }, response) => {
+    if (
+      url!.startsWith('/private/') &&
+      headers.authorization !== `Basic ${btoa(`${login.username}:${login.password}`)}`
+    )
+      return void response.writeHead(401).end()
     const path = join(dir, basename(url!))
     if (existsSync(path)) response.end(readFileSync(path))
     else response.writeHead(404).end()

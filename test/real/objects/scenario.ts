@@ -1,8 +1,10 @@
 import { createHash } from 'node:crypto'
-import { copyFileSync, mkdirSync, readFileSync, rmSync } from 'node:fs'
+import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { expect } from 'vitest'
 import { k3sHosts } from '../../lab/k3s/hosts.js'
+import { parseK3s } from '../../lab/k3s-releases.js'
+import { kubeadmFolder, kubeadmReleases } from '../../lab/kubeadm/releases.js'
 import { type Lab, stateOf } from '../../lab/lab.js'
 import { isolateNetwork } from '../../lab/network.js'
 import { runOrThrow } from '../../lab/run.js'
@@ -13,8 +15,10 @@ import { removeNameServers } from '../services.js'
 import { checkCases } from './chart-checks.js'
 import { chartCases, charts } from './charts.js'
 import { encryptedCases, migrateCiphertext } from './encrypted.js'
+import { bootstrapAgain, handOverCases } from './hand-over.js'
 import { interruptedCharts } from './interruptions.js'
 import { k3sCases } from './k3s.js'
+import { loginCases } from './logins.js'
 import { manifestCases, patiently } from './manifests.js'
 import { formerProject, migrateObjects } from './migration.js'
 import { operatorCases } from './operators.js'
@@ -91,6 +95,12 @@ async function nodesDespiteFailure(site: Site): Promise<void> {
   await site.discard({})
 }
 
+async function nextVersion({ place }: Site): Promise<object> {
+  if (place.isK3s) return { k3s_version: parseK3s(options.k3s).versions[1] }
+  const [, release] = kubeadmReleases
+  return { kubeadm_version: release, airgap_dir: await kubeadmFolder(release, console.error) }
+}
+
 async function kubectlIn(lab: Lab, isK3s: boolean, words: string, stdin = ''): Promise<string> {
   const program = isK3s ? 'k3s kubectl' : 'kubectl --kubeconfig /etc/kubernetes/admin.conf'
   const { code, text } = await k3sHosts(lab).sh('server-1', `${program} ${words} <<'END'\n${stdin}\nEND`)
@@ -118,6 +128,16 @@ export function objectsScenario(isK3s: boolean): Scenario<Site> {
         ...{ dir, isK3s, repo: repository.url, command: ['apply', '--yes'] },
         program: resolve(options.tsplay ?? resolve(import.meta.dirname, '../../..'), 'dist/runner/cli.cjs'),
         group: { ...group, vars: { ...group.vars, ...(isK3s && labVariables(lab)) } },
+        async kubeconfig() {
+          const config = await kubectlIn(lab, isK3s, 'config view --raw')
+          const address = await kubectlIn(
+            lab,
+            isK3s,
+            "get node server-1 -o 'jsonpath={.status.addresses[0].address}'",
+          )
+          writeFileSync(join(dir, 'kubeconfig'), config.replace('127.0.0.1', address.trim()), { mode: 0o600 })
+          return join(dir, 'kubeconfig')
+        },
         kubectl: (words, stdin) => kubectlIn(lab, isK3s, words, stdin),
       })
     },
@@ -134,6 +154,8 @@ export function objectsScenario(isK3s: boolean): Scenario<Site> {
       ...secondPlanCases,
       ...waitCases,
       ...encryptedCases,
+      ...handOverCases,
+      ...loginCases,
       migrateCiphertext: (site) => migrateCiphertext(site, (vars) => applyFormer(site, vars, 'acbcdf00')),
       interruptedCharts,
       ...(isK3s && k3sCases),
@@ -146,6 +168,7 @@ export function objectsScenario(isK3s: boolean): Scenario<Site> {
           Number(process.env.TSPLAY_RANDOM_STEPS ?? 150),
           Number(process.env.TSPLAY_RANDOM_SEED ?? 1),
         ),
+      bootstrapAgain: async (site) => bootstrapAgain(site, await nextVersion(site)),
     },
     afterStep: async (site) => void (await site.forgetAll()),
   }

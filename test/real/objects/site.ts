@@ -14,6 +14,8 @@ export interface Place {
   /** The arguments that apply the inventory without a question. */
   readonly command: readonly string[]
   kubectl(words: string, stdin?: string): Promise<string>
+  /** Returns the path of a kubeconfig for this machine. */
+  kubeconfig(): Promise<string>
 }
 
 export const documents = (...objects: object[]): string =>

@@ -15,6 +15,15 @@ const numbersOf = (version: string): number[] =>
 const compare = (version: readonly number[], bound: readonly number[]): number =>
   bound.map((number, at) => (version[at] ?? 0) - number).find(Boolean) ?? 0
 
+/** Whether a version precedes another. A prerelease precedes its release. */
+export function isEarlierVersion(version: string, other: string): boolean {
+  if (!isExactVersion(version) || !isExactVersion(other)) return false
+  const order = compare(numbersOf(version), numbersOf(other))
+  const [own, others] = [version, other].map((each) => /^[^-+]*-([^+]*)/.exec(each)?.[1])
+  if (order !== 0 || own === undefined) return order < 0
+  return others === undefined || own.localeCompare(others, 'en', { numeric: true }) < 0
+}
+
 const term = /(\^|~>?|[<>!]?=?)\s*(v?[\dxX*][\d.xX*]*)/g
 
 function satisfies(version: readonly number[], operator: string, bound: readonly number[]): boolean {

@@ -22,6 +22,8 @@ export interface ChartItem extends Chart {
   readonly values_files?: readonly string[] | string
   /** Replaces `values` and `values_files` if one of them is encrypted. */
   readonly values_layers?: readonly ValuesLayer[]
+  readonly username?: string
+  readonly password?: string
   readonly update_crds?: boolean
   /** The archive of a chart on the user's machine, in Base64. */
   readonly content?: string
@@ -112,6 +114,18 @@ function withContent(item: ChartItem, locate: Locate, isK3s: boolean): ChartItem
   return { ...packed, chart: metadata.name, version: metadata.version }
 }
 
+function checkLogin({ username, password, repo, chart, spec }: ChartItem): void {
+  if (username === undefined && password === undefined) return
+  if (!username || !password) throw new Error('a login needs both username and password')
+  if (!repo && !chart?.startsWith('oci://'))
+    throw new Error('a login needs a repo, or a chart that begins with oci://')
+  const own = Object.keys(spec ?? {}).find((key) => key === 'authSecret' || key === 'dockerRegistrySecret')
+  if (own) throw new Error(`it has both a login and spec.${own}: remove one of them`)
+}
+
 /** Reads the files that an item names. @throws Error */
-export const withChartFiles = (item: ChartItem, locate: Locate, isK3s: boolean): ChartItem =>
-  item.state === 'unmanaged' ? item : withContent(withValuesFiles(withOciUrl(item), locate), locate, isK3s)
+export function withChartFiles(item: ChartItem, locate: Locate, isK3s: boolean): ChartItem {
+  if (item.state === 'unmanaged') return item
+  checkLogin(item)
+  return withContent(withValuesFiles(withOciUrl(item), locate), locate, isK3s)
+}

@@ -7,7 +7,7 @@ import { type HelmArgs, helmArgs } from 'tsplay/roles/kube_modules/lib/helm-args
 import { inNamespace, type KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
 import { isHelmChart, releaseReference } from '../kinds.js'
 import { namespaceSources, namespaces } from './namespaces.js'
-import { kubeObject, type Source, secretFields, source } from './source.js'
+import { kubeObject, type Login, type Source, secretFields, source } from './source.js'
 
 const manifestFile = z.looseObject({
   name: text,
@@ -25,7 +25,7 @@ export const requestArgs = z.strictObject({
     .array(
       withoutNul(
         z.looseObject({
-          state: z.enum(['present', 'unmanaged']).default('present'),
+          state: z.enum(['present', 'initial', 'unmanaged']).default('present'),
           content: text.optional(),
           update_crds: bool.optional(),
           ...secretFields,
@@ -83,14 +83,33 @@ export type RequestArgs = z.output<typeof requestArgs>
 export type ChartArgs = HelmArgs & {
   readonly content?: string | undefined
   readonly update_crds?: boolean | undefined
+  readonly login?: Login | undefined
   readonly secrets?: readonly string[] | undefined
 }
+
+/** What `state: initial` has already installed in this cluster. */
+export interface HandOver {
+  /** The objects and releases. They count as unmanaged. */
+  readonly installed: readonly KubeObject[]
+  /** Their live HelmCharts, with which k3s would still run Helm. */
+  readonly helmCharts: readonly KubeObject[]
+  /** The new `initialized` of the record. */
+  readonly keys: readonly string[]
+}
+
+/** Whether tsplay applies a source or a chart. */
+export const isApplied = ({ state }: { readonly state: string }): boolean =>
+  state === 'present' || state === 'initial'
 
 export interface Request extends Omit<RequestArgs, 'charts' | 'namespaces'> {
   readonly objects: readonly KubeObject[]
   readonly absent: readonly KubeObject[]
   readonly unmanaged: readonly KubeObject[]
   readonly charts: readonly ChartArgs[]
+  /** Those of `objects`, and the releases of those of `charts`, that have `state: initial`. */
+  readonly initial: readonly KubeObject[]
+  /** Set by `withHandOver`. */
+  readonly handOver?: HandOver
   /** The Secrets that tsplay gives to the requested HelmCharts. */
   readonly chartSecrets: readonly KubeObject[]
   /** The HelmCharts and releases with `update_crds`. */
@@ -127,28 +146,29 @@ export function requestOf(args: RequestArgs): Request {
       : wrongSetting({ setting: 'cluster_manifests', path: [origin] }, error, 'Correct the manifest'),
   )
   if (invalid.length > 0) throw new ModuleFailure(invalid)
-  const objectsWith = (wanted: string): KubeObject[] =>
-    sources.filter(({ state }) => state === wanted).flatMap(objectsOf)
-  const chartsWith = (wanted: string): ChartArgs[] =>
-    args.charts.flatMap(({ state, content, update_crds, secrets, ...chart }) =>
-      state === wanted ? { ...parseChart({ ...args.helm, ...chart }), content, update_crds, secrets } : [],
+  const objectsWith = (...wanted: string[]): KubeObject[] =>
+    sources.filter(({ state }) => wanted.includes(state)).flatMap(objectsOf)
+  const chartsWith = (...wanted: string[]): ChartArgs[] =>
+    args.charts.flatMap(({ state, content, update_crds, secrets, login, ...chart }) =>
+      wanted.includes(state)
+        ? { ...parseChart({ ...args.helm, ...chart }), content, update_crds, secrets, login }
+        : [],
     )
   return {
     ...args,
     sources,
-    objects: objectsWith('present'),
+    objects: objectsWith('present', 'initial'),
     absent: objectsWith('absent'),
     unmanaged: [...objectsWith('unmanaged'), ...chartsWith('unmanaged').map(releaseOfArgs)],
-    charts: chartsWith('present'),
-    chartSecrets: sources.flatMap(({ state, chart_secrets = [] }) =>
-      state === 'present' ? chart_secrets : [],
-    ),
+    charts: chartsWith('present', 'initial'),
+    initial: [...objectsWith('initial'), ...chartsWith('initial').map(releaseOfArgs)],
+    chartSecrets: sources.filter(isApplied).flatMap(({ chart_secrets = [] }) => chart_secrets),
     crdCharts: [
       ...sources
-        .filter(({ update_crds, state }) => update_crds && state === 'present')
+        .filter(({ update_crds, state }) => update_crds && isApplied({ state }))
         .flatMap(objectsOf)
         .filter(isHelmChart),
-      ...chartsWith('present')
+      ...chartsWith('present', 'initial')
         .filter(({ update_crds }) => update_crds)
         .map(releaseOfArgs),
     ],

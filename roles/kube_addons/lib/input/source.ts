@@ -21,8 +21,13 @@ const valuesLayer = z.union([
 /** A values file, or the `values` of a chart. */
 export type ValuesLayer = z.output<typeof valuesLayer>
 
-/** The fields of a source or a chart with encrypted files. */
+const login = z.strictObject({ username: text, password: text })
+
+export type Login = z.output<typeof login>
+
+/** The fields of a source or a chart that has secrets. */
 export const secretFields = {
+  login: login.optional().describe('The login for the repository or the registry of its chart.'),
   values_layers: z
     .array(valuesLayer)
     .optional()
@@ -34,7 +39,7 @@ export const secretFields = {
 export const source = z.strictObject({
   label: z.string(),
   namespace: text.describe('Namespace of objects that do not set one.'),
-  state: z.enum(['present', 'absent', 'unmanaged']),
+  state: z.enum(['present', 'initial', 'absent', 'unmanaged']),
   objects: z.array(kubeObject),
   file: z.enum(['read', 'empty']).optional().describe('Set for a file or a download.'),
   error: z.string().optional().describe('Why it cannot be parsed.'),

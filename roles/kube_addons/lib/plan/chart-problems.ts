@@ -2,6 +2,7 @@ import { type Problem, type Remedy, refusal, wrongSetting } from 'tsplay/kit'
 import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
 import { isHelmChart } from '../kinds.js'
 import type { Cluster } from '../state/cluster.js'
+import { isWebhookDown } from '../state/dry-run.js'
 import { jobOf, logAdvice } from '../state/jobs.js'
 import { isPending, type Release } from '../state/releases.js'
 import type { ChartStep } from './charts.js'
@@ -41,6 +42,9 @@ export function helmRemedy(
 ): string | Remedy {
   const release = cluster.releaseOf(chart)
   if (host && release && isPending(release)) return pendingRemedy(release)
+  if (/\b401\b|403 Forbidden|unauthorized|credential not found|basic auth credentials/.test(error))
+    return 'Give the chart a username and a password that its repository accepts'
+  if (isWebhookDown(error)) return 'Apply again when the pods of the webhook run'
   if (/conflicts? (with|occurred)/.test(error))
     return 'To overwrite these fields, give the chart force_conflicts: true'
   if (

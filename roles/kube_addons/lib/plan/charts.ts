@@ -12,6 +12,7 @@ import {
   isHelmChart,
   packagedChart,
   reference,
+  unmanagedAnnotation,
 } from '../kinds.js'
 import type { Preview } from '../preview/preview.js'
 import type { Cluster } from '../state/cluster.js'
@@ -82,7 +83,7 @@ function controllerSteps(
   ]
   const byId = new Map(writes.map((write) => [cluster.idOf(write.object), write]))
   const charts = [...new Set(watched.flatMap((chart) => current(chart) ?? []))]
-    .filter(({ metadata }) => metadata.annotations?.['helmcharts.helm.cattle.io/unmanaged'] === undefined)
+    .filter(({ metadata }) => metadata.annotations?.[unmanagedAnnotation] === undefined)
     .filter((chart) => !isBeingUninstalled(cluster.get(chart) ?? chart, situation))
     // A bootstrap chart may provide the network that the Jobs of the others need.
     .sort((a, b) => Number(chartSpec(b).bootstrap ?? false) - Number(chartSpec(a).bootstrap ?? false))

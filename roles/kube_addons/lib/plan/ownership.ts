@@ -1,6 +1,7 @@
 import { lastApplied } from 'tsplay/roles/kube_modules/lib/compare.js'
 import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
-import { objectsOf, releaseOfArgs, sourceKey } from '../input/request.js'
+import { toolOf, toolOfRelease } from '../handover/tools.js'
+import { isApplied, objectsOf, releaseOfArgs, sourceKey } from '../input/request.js'
 import {
   addonLabel,
   addonOf,
@@ -18,14 +19,6 @@ import type { Entry } from '../state/record.js'
 import { lastRun } from './expiring-jobs.js'
 import type { Situation } from './situation.js'
 
-const toolMarks: readonly (readonly [tool: string, key: RegExp])[] = [
-  ['Argo CD', /^argocd\.argoproj\.io\/(tracking-id|instance)$/],
-  ['Flux', /^(kustomize|helm)\.toolkit\.fluxcd\.io\/name$/],
-  ['kapp', /^kapp\.k14s\.io\/app$/],
-  ['an ApplySet', /^applyset\.kubernetes\.io\/part-of$/],
-  ['kpt', /^config\.k8s\.io\/owning-inventory$/],
-]
-
 /** Names the owner of an object, or the other tool whose marks it has. Marks of a release or file that has dropped it do not count. */
 export function managerOf(
   live: KubeObject,
@@ -35,7 +28,7 @@ export function managerOf(
   const [owner] = ownersOf(live)
   if (owner) return cluster.labelOf(owner)
   const marks = { ...labelsOf(live), ...live.metadata.annotations }
-  const [tool] = toolMarks.find(([, key]) => Object.keys(marks).some((each) => key.test(each))) ?? []
+  const tool = toolOf(live) ?? toolOfRelease(live, cluster)
   if (tool) return tool
   const release = markedRelease(live)
   if (release && cluster.indexOf(cluster.renderedBy(release))(live)) return cluster.labelOf(release)
@@ -118,17 +111,15 @@ function wantedObjects(situation: Situation, known: readonly Entry[]): Wanted[] 
     known.filter((entry) => entry.file === file).map(({ object }) => object)
   return [
     ...request.files.flatMap((file) => objectsOfFile(file).map((object) => ({ object, file }))),
-    ...request.sources
-      .filter(({ state }) => state === 'present')
-      .flatMap((source) =>
-        objectsOf(source).map((object) => ({
-          object,
-          source: source.file && sourceKey(source),
-          origin: source.origin,
-          ran: lastRun(object, situation),
-          isEncrypted: source.secrets && (true as const),
-        })),
-      ),
+    ...request.sources.filter(isApplied).flatMap((source) =>
+      objectsOf(source).map((object) => ({
+        object,
+        source: source.file && sourceKey(source),
+        origin: source.origin,
+        ran: lastRun(object, situation),
+        isEncrypted: source.secrets && (true as const),
+      })),
+    ),
     ...request.charts.map((chart) => ({
       object: releaseOfArgs(chart),
       isEncrypted: chart.secrets && (true as const),
@@ -168,6 +159,7 @@ export function entriesOf(situation: Situation): Entries {
   const known = knownEntries(situation)
   const isOurs = ownershipOf(situation, known)
   const updatesCrds = cluster.indexOf(request.crdCharts)
+  const isInitial = cluster.isAmong(request.initial)
   const requested = new Map<string, Entry>()
   for (const wanted of wantedObjects(situation, [...known.values()])) {
     const { object } = wanted
@@ -182,6 +174,7 @@ export function entriesOf(situation: Situation): Entries {
       object: cluster.locate(object),
       uid: uidOf(cluster.get(object)),
       ours: isOurs(wanted),
+      isInitial: isInitial(object) || undefined,
     })
   }
   const dropped = [...known].flatMap(([id, entry]) =>

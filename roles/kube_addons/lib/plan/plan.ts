@@ -1,5 +1,7 @@
 import { type Problem, type Reason, refusal } from 'tsplay/kit'
 import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
+import { detachedCharts, lateDetachRisks } from '../handover/detached.js'
+import { mismatchProblems } from '../handover/recorded.js'
 import type { Request } from '../input/request.js'
 import { isChart } from '../kinds.js'
 import type { Write } from '../state/dry-run.js'
@@ -33,6 +35,8 @@ export interface Forecast extends Situation {
 /** The steps of a run, in their order. */
 export interface Plan {
   readonly entries: Entries
+  /** HelmCharts that are deleted without an uninstall, so that k3s never runs Helm for them again. */
+  readonly detached: readonly KubeObject[]
   /** Charts that are uninstalled before their successors are installed. */
   readonly replaced: readonly Deletion[]
   readonly bases: readonly Write[]
@@ -58,10 +62,10 @@ export interface Plan {
 }
 
 /** A new UID alone is no reason to write the record: the object counts as foreign either way. */
-function recordKey({ entries, files }: AddonRecord, { cluster }: Situation): string {
-  const keyOf = ({ object, source, file, origin, ran, hasCrds, isEncrypted }: Entry): string =>
-    [cluster.idOf(object), source, file, origin, ran, hasCrds, isEncrypted].join(' ')
-  return [...new Set([...entries.map(keyOf), ...files])].sort().join('\n')
+function recordKey({ entries, files, initialized = [] }: AddonRecord, { cluster }: Situation): string {
+  const keyOf = ({ object, source, file, origin, ran, hasCrds, isEncrypted, isInitial }: Entry): string =>
+    [cluster.idOf(object), source, file, origin, ran, hasCrds, isEncrypted, isInitial].join(' ')
+  return [...new Set([...entries.map(keyOf), ...files, ...initialized])].sort().join('\n')
 }
 
 const asInvalid = (step: ChartStep): ChartStep => ({
@@ -154,6 +158,7 @@ export function planOf(forecast: Forecast): Plan {
     ...checked.warnings,
     ...postponedWarnings(postponed, blocking, forecast),
   ]
+  const detached = detachedCharts(forecast, entries, removals)
   const waits = planWaits(forecast, entries)
   const lasting = [
     ...waitWarnings(forecast, waits),
@@ -171,7 +176,7 @@ export function planOf(forecast: Forecast): Plan {
     ...autoscalerWarnings(forecast),
   ]
   return {
-    ...{ entries, replaced, bases, early, charts, awaited, late, deleted, waits },
+    ...{ entries, replaced, bases, early, charts, awaited, late, deleted, waits, detached },
     protects: protectedObjects(
       forecast,
       entries,
@@ -182,11 +187,18 @@ export function planOf(forecast: Forecast): Plan {
     changesRecord:
       record.needsMigration ||
       recordKey(record, forecast) !==
-        recordKey({ entries: staying, files: [...request.files, ...record.files] }, forecast),
+        recordKey(
+          {
+            entries: staying,
+            files: [...request.files, ...record.files],
+            initialized: request.handOver?.keys,
+          },
+          forecast,
+        ),
     warnings,
     lasting,
     crds: crds.updates,
-    risks: deleted.length > 0 ? removals.risks : [],
+    risks: [...(deleted.length > 0 ? removals.risks : []), ...lateDetachRisks(forecast, detached)],
     refusals: [
       ...inputProblems(forecast, entries),
       ...refusals,
@@ -194,6 +206,7 @@ export function planOf(forecast: Forecast): Plan {
       ...crds.refusals,
       ...rerunProblems(forecast),
       ...removals.refusals,
+      ...mismatchProblems(forecast, removals.deleted),
       ...(losses.length > 0
         ? [refusal(`scaling down would delete ${losses.join(', ')}`, `To accept that, ${discardAdvice()}`)]
         : []),

@@ -2,14 +2,16 @@ import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
 import type { PlannedObject } from 'tsplay/roles/kube_plan/lib/summary.js'
 import type { Setting } from 'tsplay/roles/kube_state/lib/request.js'
 import { inlineOrigin, originOf } from '../input/origin.js'
-import { objectsOf, type Request } from '../input/request.js'
-import { chartSpec, hasFinalizers, isBase, isChart, isData, isHelmChart, releaseOf } from '../kinds.js'
+import { isApplied, objectsOf, type Request } from '../input/request.js'
+import { chartSpec, isBase, isChart, isData, isHelmChart, releaseOf } from '../kinds.js'
 import { withInlineValues } from '../secrets/chart-secrets.js'
 import { type Hide, hidingOf } from '../secrets/hiding.js'
 import { Cluster } from '../state/cluster.js'
 import type { Write } from '../state/dry-run.js'
+import { cascadeOf } from './cascade.js'
 import { type ChartStep, upgrades } from './charts.js'
 import { changedImages, changedKeys, writtenKeys } from './keys.js'
+import { finalizerLoss, isFinalizedResource, overwriteLoss, upgradeLosses, wantedVersion } from './losses.js'
 import { someOf } from './names.js'
 import type { Plan } from './plan.js'
 import type { Deletion } from './removal/decide.js'
@@ -24,6 +26,11 @@ const line = (
   const note = notes.filter(Boolean).join('; ')
   return { action, name, ...(note && { note }) }
 }
+
+const withLosses = (planned: PlannedObject, losses: readonly string[]): PlannedObject =>
+  losses.length === 0
+    ? planned
+    : { ...planned, ...line(planned.action, planned.name, planned.note, ...losses), loses: true }
 
 /** A chart has the name of its release with both distributions. */
 function chartName(chart: KubeObject): Pick<PlannedObject, 'chart'> {
@@ -41,11 +48,11 @@ function placeOf({ chart, host }: ChartStep): string {
 }
 
 function chartNote(step: ChartStep, cluster: Cluster): string | undefined {
-  const { chart, state, host, preview } = step
+  const { chart, state, preview } = step
   if (state === 'failed') return 'Helm tries again'
   if (state === 'policy') return 'new failure policy; Helm runs once, with the installed version'
   const before = cluster.releaseOf(chart)?.chart.version
-  const after = preview?.version ?? host?.args.chart_version ?? chartSpec(chart).version
+  const after = wantedVersion(step)
   if (preview && !cluster.get(chart)) return `${after ? `${after} ` : ''}from ${placeOf(step)}`
   return before && after && before !== after ? `${before} → ${after}` : after
 }
@@ -84,13 +91,20 @@ const lossNote = (losses: readonly string[]): string | false =>
 const sourceOf = (origin: string | undefined): string | undefined =>
   origin === inlineOrigin ? undefined : origin
 
-function deletionLine(deletion: Deletion, plan: Plan, cluster: Cluster): PlannedObject {
+/** @param taken the other objects that go with it */
+function deletionLine(
+  deletion: Deletion,
+  taken: readonly KubeObject[],
+  plan: Plan,
+  cluster: Cluster,
+): PlannedObject {
   const { live, losses, isExplicit, origin, operator, needsSuccessor, leaves = [] } = deletion
   const mayTake = ({ preview }: ChartStep): boolean =>
     !preview?.objects || cluster.indexOf(preview.objects)(live) !== undefined
   const mayMove =
     !isExplicit && !operator && !isChart(live) && !isBase(live) && plan.charts.filter(upgrades).some(mayTake)
-  const isFinalized = operator !== undefined && hasFinalizers(live)
+  const isFinalized = isFinalizedResource(live, cluster)
+  const finalized = finalizerLoss(taken, cluster)
   return {
     ...line(
       'delete',
@@ -98,27 +112,39 @@ function deletionLine(deletion: Deletion, plan: Plan, cluster: Cluster): Planned
       needsSuccessor && 'only if a new chart replaces its operator',
       lossNote(losses) || (mayMove && !needsSuccessor && 'unless a chart takes it over'),
       isFinalized && 'its finalizer may delete workloads or outside data',
+      finalized,
       leaves.length > 0 && `Helm leaves its CRDs: ${someOf(leaves)}`,
     ),
     ...chartName(live),
     source: sourceOf(origin),
-    loses: isData(live) || losses.length > 0 || operator !== undefined || plan.replaced.includes(deletion),
+    loses:
+      isData(live) ||
+      losses.length > 0 ||
+      isFinalized ||
+      finalized !== undefined ||
+      operator !== undefined ||
+      plan.replaced.includes(deletion),
   }
 }
+
+const detachNote = 'its HelmChart is deleted without an uninstall'
 
 /** Returns the lines of the plan, in the order of the run. */
 export function plannedObjects(plan: Plan, situation: Situation): PlannedObject[] {
   const { request, cluster } = situation
+  const isDetached = cluster.isAmong(plan.detached)
+  const isForgotten = cluster.isAmong(plan.forgotten.map(({ object }) => object))
   const hideOf = hidingOf(situation)
   const isChartSecret = cluster.isAmong(request.chartSecrets)
   const origins = new Map(plan.entries.requested.map(({ object, origin }) => [cluster.idOf(object), origin]))
   const written = (write: Write, note?: string): PlannedObject => {
     const loss = lossNote(scalingLosses(write, cluster))
+    const overwrite = overwriteLoss(write)
     const keys = writtenKeys(write, hideOf(write.object))
     return {
-      ...line(write.live ? 'change' : 'apply', cluster.labelOf(write.object), note ?? loss),
+      ...line(write.live ? 'change' : 'apply', cluster.labelOf(write.object), note ?? loss, overwrite),
       ...{ keys, images: changedImages(keys), source: sourceOf(origins.get(cluster.idOf(write.object))) },
-      loses: loss !== false,
+      loses: loss !== false || overwrite !== undefined,
     }
   }
   const installed = (step: ChartStep): PlannedObject[] => {
@@ -127,9 +153,11 @@ export function plannedObjects(plan: Plan, situation: Situation): PlannedObject[
     return [
       ...others.map((write) => written(write, chartNote(step, cluster))),
       ...(hasOwnLine ? [chartLine(step, cluster, hideOf(step.chart))] : []),
-    ]
+    ].map((planned) => withLosses(planned, upgradeLosses(step, cluster, plan.protects)))
   }
-  const removed = (deletion: Deletion): PlannedObject => deletionLine(deletion, plan, cluster)
+  const cascade = plan.replaced.length + plan.deleted.length > 0 ? cascadeOf(cluster) : () => []
+  const removed = (deletion: Deletion): PlannedObject =>
+    deletionLine(deletion, cascade(deletion.live).slice(1), plan, cluster)
   return [
     ...plan.replaced.map(removed),
     ...plan.bases.map((write) => written(write)),
@@ -153,8 +181,11 @@ export function plannedObjects(plan: Plan, situation: Situation): PlannedObject[
       ),
       ...chartName(cluster.get(object)!),
     })),
+    ...plan.detached
+      .filter((chart) => !isForgotten(chart))
+      .map((chart) => ({ ...line('forget', cluster.labelOf(chart), detachNote), ...chartName(chart) })),
     ...plan.forgotten.map(({ object, reason, origin }) => ({
-      ...line('forget', cluster.labelOf(object), `it stays: ${reason}`),
+      ...line('forget', cluster.labelOf(object), `it stays: ${reason}`, isDetached(object) && detachNote),
       ...chartName(cluster.get(object) ?? object),
       source: sourceOf(origin),
     })),
@@ -164,18 +195,13 @@ export function plannedObjects(plan: Plan, situation: Situation): PlannedObject[
 /** Returns the lines of a plan without the API. The scope of most kinds is then unknown. */
 export function requestedObjects({ sources }: Request, steps: readonly ChartStep[]): PlannedObject[] {
   const cluster = new Cluster()
-  const lines = sources
-    .filter(({ state }) => state === 'present')
-    .flatMap((source) =>
-      objectsOf(source)
-        .filter((object) => !isHelmChart(object))
-        .map((object) => ({
-          ...line(
-            'apply',
-            isBase(object) ? `${object.kind} ${object.metadata.name}` : cluster.labelOf(object),
-          ),
-          source: sourceOf(source.origin),
-        })),
-    )
+  const lines = sources.filter(isApplied).flatMap((source) =>
+    objectsOf(source)
+      .filter((object) => !isHelmChart(object))
+      .map((object) => ({
+        ...line('apply', isBase(object) ? `${object.kind} ${object.metadata.name}` : cluster.labelOf(object)),
+        source: sourceOf(source.origin),
+      })),
+  )
   return [...lines, ...steps.map((step) => chartLine(step, cluster))]
 }

@@ -1,12 +1,13 @@
 import { gunzipSync } from 'node:zlib'
-import type { ProbeHost } from 'tsplay'
+import { ModuleFailure, type ProbeHost } from 'tsplay'
 import { joinExpandedWords, joinWords, jsonForYaml, outputText, shellScript } from 'tsplay/kit'
 import { chartOptions, valueOptions } from 'tsplay/roles/kube_modules/lib/helm-args.js'
 import { connectHelm, releaseValues, releaseVars } from 'tsplay/roles/kube_modules/lib/helm-client.js'
-import { inNamespace } from 'tsplay/roles/kube_modules/lib/manifest.js'
-import { parseHeads } from '../input/manifest.js'
+import { inNamespace, type KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
+import { parseHeads, parseManifest } from '../input/manifest.js'
 import type { ChartArgs } from '../input/request.js'
 import type { Fetched, Obstacle } from './preview.js'
+import { withPrivateChart } from './with-login.js'
 
 const [unresolved, unrendered] = [3, 4]
 
@@ -14,7 +15,7 @@ const [unresolved, unrendered] = [3, 4]
 const script = shellScript(
   'preview-helm-chart',
   'probe',
-  [...releaseVars, 'chart', 'source', 'words'],
+  [...releaseVars, 'chart', 'source', 'words', 'mode'],
   `${connectHelm}make_private
 cat >"$private/input" && mkdir "$private/chart" || exit 1
 sed 1d "$private/input" | base64 -d >"$private/local.tgz" || exit 1
@@ -31,14 +32,17 @@ fi
 if [ -d "$chart" ]; then tar -czhf - --exclude .git -C "$chart" .; else cat -- "$chart"; fi | base64 | tr -d '\\n'
 echo
 eval "set -- $words"
-sed 1q "$private/input" | helm upgrade --install "$name" "$chart" --dry-run=server "$@" >"$private/result" || exit ${unrendered}
+if [ "$mode" = template ]; then set -- template "$name" "$chart" --values -
+else set -- upgrade --install "$name" "$chart" --dry-run=server "$@"
+fi
+sed 1q "$private/input" | helm "$@" >"$private/result" || exit ${unrendered}
 gzip -1 <"$private/result" | base64 | tr -d '\\n'`,
 )
 
 export const helmError = (stderr: string): string | undefined => /^Error: (.*)/ms.exec(stderr.trim())?.[1]
 
 const isMissing = (error: string): boolean =>
-  /not found in \S+ repository|improper constraint|could not locate a version|: not found$|should be in form of|the path \.\S* does not exist/.test(
+  /not found in \S+ (repository|index)|improper constraint|could not locate a version|: not found$|should be in form of|the path \.\S* does not exist/.test(
     error,
   )
 
@@ -51,17 +55,13 @@ function kindOf(code: number, error: string): Obstacle['kind'] {
     : 'rejected'
 }
 
-/** Resolves and renders a chart in a dry run of the server's Helm. Returns undefined if there is none. @throws Error */
-export async function previewByHelm(
-  host: ProbeHost,
-  args: ChartArgs,
-  timeout: number,
-): Promise<Fetched | undefined> {
+function render(host: ProbeHost, args: ChartArgs, timeout: number, mode: 'dry-run' | 'template') {
   const files = args.values_files.flatMap((file) => ['--values', file])
-  const { code, stdout, stderr, truncated } = await host.run(
+  return host.run(
     script(
       {
         ...releaseValues(args),
+        mode,
         chart: joinExpandedWords([args.chart_ref!]),
         source: joinWords(chartOptions(args)),
         words: `${joinExpandedWords(files)} ${joinWords(valueOptions(args))}`,
@@ -72,6 +72,46 @@ export async function previewByHelm(
       },
     ),
   )
+}
+
+/** Returns the objects and hooks that Helm would send, or none if the chart does not render. A dry run lacks the chart's own CRDs. */
+export async function renderedObjects(
+  host: ProbeHost,
+  args: ChartArgs,
+  timeout: number,
+): Promise<KubeObject[]> {
+  for (const mode of ['dry-run', 'template'] as const) {
+    const { code, stdout, truncated } = await render(host, args, timeout, mode)
+    if (code !== 0 || truncated) continue
+    const printed = String(gunzipSync(Buffer.from(outputText(stdout).split('\n')[1]!, 'base64')))
+    const manifest = printed.replace(/^.*?\nHOOKS:\n/s, '').replace(/^MANIFEST:$|^NOTES:$.*/gms, '')
+    return manifest.split(/^---$/m).flatMap((document) => {
+      try {
+        return parseManifest(args.name, document).map((object) => inNamespace(object, args.release_namespace))
+      } catch {
+        // A hook may have only a generated name.
+        return []
+      }
+    })
+  }
+  return []
+}
+
+/** Resolves and renders a chart in a dry run of the server's Helm. Returns undefined if there is none. @throws Error */
+export async function previewByHelm(
+  host: ProbeHost,
+  given: ChartArgs,
+  timeout: number,
+): Promise<Fetched | undefined> {
+  let args: ChartArgs
+  try {
+    args = await withPrivateChart(host, given)
+  } catch (error) {
+    if (!(error instanceof ModuleFailure)) throw error
+    const cause = helmError(error.message) ?? error.message
+    return { obstacle: { kind: kindOf(unresolved, cause), cause } }
+  }
+  const { code, stdout, stderr, truncated } = await render(host, args, timeout, 'dry-run')
   if (![0, unresolved, unrendered].includes(code)) return undefined
   if (truncated) return { unchecked: 'it is too large' }
   const [archive, result] = outputText(stdout)

@@ -75,6 +75,7 @@ export async function previewByIndex(host: ProbeHost, args: ChartArgs, timeout: 
     ...(Buffer.isBuffer(archive) ? { archive } : archive),
   })
   if (content) return fetched(Buffer.from(content, 'base64'))
+  if (args.login) return { unchecked: 'only Helm uses the login of a chart' }
   if (repo === undefined) return fetched(await download(host, name, timeout))
   const url = new URL(repo)
   url.pathname = url.pathname.replace(/\/?$/, '/index.yaml')

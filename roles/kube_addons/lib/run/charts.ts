@@ -6,11 +6,13 @@ import { isHelmChart, labelsOf, releaseOf } from '../kinds.js'
 import { pendingCause } from '../plan/chart-problems.js'
 import type { ChartStep } from '../plan/charts.js'
 import { helmError } from '../preview/by-helm.js'
+import { withPrivateChart } from '../preview/with-login.js'
 import { isWebhookDown } from '../state/dry-run.js'
 import { isPending, readReleases } from '../state/releases.js'
 import { interrupted, type Outcome, runController } from './controller.js'
 import { runHelm } from './host-helm.js'
 import { deleteObjects, type Execution, HangingDeletion, isInterrupted, mark, until } from './objects.js'
+import { awaitKinds, awaitWebhooks } from './prerequisites.js'
 
 async function attempt(execution: Execution, step: ChartStep, adopts = false): Promise<Outcome> {
   if (isInterrupted(execution)) return interrupted
@@ -18,7 +20,12 @@ async function attempt(execution: Execution, step: ChartStep, adopts = false): P
   const release = execution.cluster.releaseOf(step.chart)
   if (release && isPending(release)) return { state: 'failed', cause: pendingCause(release) }
   try {
-    await runHelm(execution, { ...step.host.args, ...(adopts && { force_conflicts: true }) })
+    const args = await withPrivateChart(execution.host, step.host.args)
+    const webhookError = await awaitWebhooks(execution, args)
+    if (isInterrupted(execution)) return interrupted
+    // An upgrade may be the repair of that webhook.
+    if (webhookError && !release) return { state: 'failed', cause: webhookError }
+    await runHelm(execution, { ...args, ...(adopts && { force_conflicts: true }) })
     return { state: 'installed' }
   } catch (error) {
     if (!(error instanceof ModuleFailure)) throw error
@@ -69,15 +76,37 @@ async function adopt(
 
 type ReadDropped = () => Promise<KubeObject[]>
 
-async function install(execution: Execution, step: ChartStep, readDropped: ReadDropped): Promise<Outcome> {
-  const isSettled = (outcome: Outcome): boolean => !isWebhookDown(errorOf(outcome))
+/** The webhook of a chart may still be starting when Helm sends the chart's other objects. k3s waits for no webhook. */
+async function retryForWebhook(execution: Execution, step: ChartStep, failure: Outcome): Promise<Outcome> {
+  const { client, cluster, request, warnings } = execution
+  const retry = async (): Promise<Outcome> =>
+    isInterrupted(execution) ? failure : attempt(execution, retryOf(step))
+  if (!step.host)
+    return until(execution, request.wait_timeout, retry, (outcome) => !isWebhookDown(errorOf(outcome)))
+  const [release] = await readReleases(client, [step.chart])
+  if (!release?.objects().some(({ kind }) => kind.endsWith('WebhookConfiguration'))) return failure
+  const outcome = await retry()
+  if (outcome.state === 'installed' && !cluster.releaseOf(step.chart))
+    warnings.push(
+      `${cluster.labelOf(step.chart)} needs its own webhook, so Helm ran twice, and ran no post-install hook`,
+    )
+  return outcome
+}
+
+/** @param isLast whether no later chart can add a CRD that this one lacks */
+async function install(
+  execution: Execution,
+  step: ChartStep,
+  readDropped: ReadDropped,
+  isLast: boolean,
+): Promise<Outcome> {
   if (isInterrupted(execution)) return interrupted
   execution.host.waitsFor?.(`chart ${step.chart.metadata.name}`)
   let outcome = await attempt(execution, step)
-  const retry = async (): Promise<Outcome> =>
-    isInterrupted(execution) ? outcome : attempt(execution, retryOf(step))
-  // The webhook of an earlier chart may still be starting.
-  if (!isSettled(outcome)) outcome = await until(execution, execution.request.wait_timeout, retry, isSettled)
+  // Helm notices a missing kind before it stores a revision or runs a hook.
+  if (isLast && !step.isOptional && (await awaitKinds(execution, errorOf(outcome))))
+    outcome = await attempt(execution, retryOf(step))
+  if (isWebhookDown(errorOf(outcome))) outcome = await retryForWebhook(execution, step, outcome)
   const [, kind, name] =
     /(\w+) "([^"]+)" in namespace "[^"]*" exists and cannot be imported/.exec(errorOf(outcome)) ?? []
   const dropped = kind === undefined || isInterrupted(execution) ? [] : await readDropped()
@@ -104,7 +133,12 @@ export async function installCharts(
   const outcomes = new Map<ChartStep, Outcome>()
   for (let queue = steps; queue.length > 0; ) {
     for (const step of queue) {
-      const outcome = await install(execution, outcomes.has(step) ? retryOf(step) : step, readDropped)
+      const outcome = await install(
+        execution,
+        outcomes.has(step) ? retryOf(step) : step,
+        readDropped,
+        step === queue.at(-1),
+      )
       if (outcome.state !== 'left' || !outcomes.has(step)) outcomes.set(step, outcome)
     }
     const last = queue.findLast((step) => outcomes.get(step)!.state === 'installed')

@@ -1,48 +1,21 @@
 import { ModuleFailure } from 'tsplay'
-import { mustKubectl } from 'tsplay/roles/kube_modules/lib/client.js'
-import { referenceTo } from 'tsplay/roles/kube_modules/lib/manifest.js'
+import type { Request } from '../input/request.js'
 import { isHelmChart, isJob } from '../kinds.js'
 import { someOf } from '../plan/names.js'
 import { entriesOf } from '../plan/ownership.js'
 import type { Plan } from '../plan/plan.js'
 import { confirmedDeletions, droppedIn, interimEntries } from '../plan/progress.js'
 import { planRemovals } from '../plan/removals.js'
-import { writeOf } from '../state/dry-run.js'
-import { type Entry, isEmptyRecord, recordObject, type StoredRecord, type Wait } from '../state/record.js'
+import type { Entry, StoredRecord, Wait } from '../state/record.js'
 import { change, type Progress } from './change.js'
 import { deleteInOrder, deleteUnusedChartSecrets } from './deletions.js'
 import { readSituation } from './forecast.js'
+import { detachCharts, finishHandOver } from './hand-over.js'
 import { JobWatch } from './job-watch.js'
-import { applyWrites, type Execution, isInterrupted } from './objects.js'
+import { type Execution, isInterrupted } from './objects.js'
+import { save } from './record.js'
 import { awaitedAgain, deletionWaits, finishWaits, openWaits } from './waits.js'
 import { canRunPods } from './workloads.js'
-
-/** Writes the record, or deletes an empty one. */
-async function save(
-  execution: Execution,
-  former: StoredRecord,
-  entries: readonly Entry[],
-  waits = former.waits,
-): Promise<StoredRecord> {
-  const { client, request } = execution
-  const record = {
-    entries,
-    waits,
-    files: [...new Set([...request.files, ...former.files])],
-    commit: request.checkout[0],
-  }
-  const object = recordObject(record)
-  if (isEmptyRecord(record)) {
-    if (former.live)
-      await mustKubectl(client, ['delete', '-f', '-', '--ignore-not-found'], [referenceTo(object)])
-  } else if (
-    former.needsMigration ||
-    former.lacksOrigins ||
-    JSON.stringify(recordObject(former)) !== JSON.stringify(object)
-  )
-    await applyWrites(execution, [writeOf(object, former.live)])
-  return { ...record, live: isEmptyRecord(record) ? undefined : object, needsMigration: false }
-}
 
 function asFailure(error: unknown): ModuleFailure {
   if (error instanceof ModuleFailure) return error
@@ -53,7 +26,7 @@ function asFailure(error: unknown): ModuleFailure {
  * Executes a plan. Before it deletes, it reads the cluster again, because a chart may have taken over a dropped object.
  * @returns the final record, and the files that the caller must delete
  */
-export async function execute(
+async function executeSteps(
   execution: Execution,
   plan: Plan,
   former: StoredRecord,
@@ -65,6 +38,7 @@ export async function execute(
     interimEntries(execution.cluster, plan),
     openWaits(execution, plan),
   )
+  await detachCharts(execution, plan.detached)
   const progress: Progress = { outcomes: new Map(), jobs: new JobWatch(execution) }
   const { outcomes, jobs } = progress
   const failure = await change(execution, plan, interim, progress).catch(asFailure)
@@ -158,4 +132,22 @@ export async function execute(
     record: isInterrupted(execution) ? record : await save(execution, record, record.entries, waits),
     files: isDone && postponed.length === 0 ? plan.files.filter((name) => removals.files.includes(name)) : [],
   }
+}
+
+/**
+ * Executes a plan, and hands over what `state: initial` has installed, even if another step has failed.
+ * @param given the request before `withHandOver`
+ */
+export async function execute(
+  execution: Execution,
+  plan: Plan,
+  former: StoredRecord,
+  given: Request,
+): ReturnType<typeof executeSteps> {
+  if (execution.request.initial.length === 0) return executeSteps(execution, plan, former)
+  const { files } = await executeSteps(execution, plan, former).catch(async (error: unknown) => {
+    if (error instanceof ModuleFailure) await finishHandOver(execution, given).catch(asFailure)
+    throw error
+  })
+  return { files, record: await finishHandOver(execution, given) }
 }

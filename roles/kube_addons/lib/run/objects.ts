@@ -2,19 +2,20 @@ import { type ApplyHost, ModuleFailure } from 'tsplay'
 import { type Reason, refusal } from 'tsplay/kit'
 import {
   type Client,
+  getKind,
   getObjects,
   kubectlFailure,
   mustKubectl,
   runKubectl,
 } from 'tsplay/roles/kube_modules/lib/client.js'
 import { type KubeObject, referenceTo } from 'tsplay/roles/kube_modules/lib/manifest.js'
-import { poll } from 'tsplay/roles/kube_modules/lib/readiness.js'
+import { isReady, poll } from 'tsplay/roles/kube_modules/lib/readiness.js'
 import { batchesOf, send } from 'tsplay/roles/kube_modules/lib/write.js'
 import type { Request } from '../input/request.js'
 import { uidOf } from '../kinds.js'
 import { someOf } from '../plan/names.js'
 import type { Cluster } from '../state/cluster.js'
-import { causeOf, isUnknownKind, isWebhookDown, type Write } from '../state/dry-run.js'
+import { causeOf, isUnknownKind, isWebhookDown, missingKinds, type Write } from '../state/dry-run.js'
 
 /** The context of the steps that change the cluster. */
 export interface Execution {
@@ -65,19 +66,33 @@ export const until = <T>(
     (value) => accept(value) || isInterrupted(execution),
   )
 
-/** Applies objects. It waits for new kinds and namespaces, and longer for a webhook. @throws ModuleFailure */
+/** Names the kinds that no operator has registered, and the workloads that may be that operator. */
+async function missingKindAdvice({ client, cluster }: Execution, error: string): Promise<string> {
+  const workloads = (await getKind(client, ['deployments,daemonsets,statefulsets', '--all-namespaces'])) ?? []
+  const unready = someOf(workloads.filter((live) => !isReady(live)).map(cluster.labelOf))
+  const kinds = someOf(missingKinds(error).map(({ kind }) => kind))
+  return `Check the kind ${kinds}, or apply again when its operator runs${unready && `. Not ready: ${unready}`}`
+}
+
+/** Applies objects. It waits for new namespaces, and longer for a webhook or a CRD. @throws ModuleFailure */
 export async function applyWrites(execution: Execution, writes: readonly Write[]): Promise<void> {
   const { client, request } = execution
   for (const batch of batchesOf(writes)) {
     const end = Date.now() + request.timeout * 1000
     const mayPass = (error: string): boolean =>
       isWebhookDown(error) ||
+      missingKinds(error).length > 0 ||
       (Date.now() < end &&
         (isUnknownKind(error) || /not found|refused|Unavailable|InternalError|Conflict/.test(error)))
     const completed = await until(
       execution,
       request.wait_timeout,
-      () => send(client, batch),
+      async () => {
+        const sent = await send(client, batch)
+        const [missing] = missingKinds(String(sent.stderr))
+        if (missing) execution.host.waitsFor?.(`the CRD of ${missing.kind}`)
+        return sent
+      },
       ({ code, stderr }) => code === 0 || !mayPass(String(stderr)),
     )
     if (completed.code === 0) continue
@@ -86,12 +101,14 @@ export async function applyWrites(execution: Execution, writes: readonly Write[]
       completed,
       batch.flatMap(({ object, live = object }) => [object, live]),
     )
+    const advice =
+      missingKinds(message).length > 0
+        ? await missingKindAdvice(execution, message)
+        : 'Correct the manifest, and apply again'
     throw new ModuleFailure(
       refusal(
         `kubectl apply failed: ${causeOf(message)}`,
-        isWebhookDown(message)
-          ? 'Apply again when the pods of the webhook run'
-          : 'Correct the manifest, and apply again',
+        isWebhookDown(message) ? 'Apply again when the pods of the webhook run' : advice,
       ),
     )
   }

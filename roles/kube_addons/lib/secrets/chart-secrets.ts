@@ -1,9 +1,10 @@
 import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
+import type { Login } from '../input/source.js'
 import { chartSpec, isHelmChart, reference } from '../kinds.js'
 
 /*
  * More users may read a HelmChart than a Secret, so its secrets are in Secrets of its own. They are parts of the chart:
- * the plan and the record do not list them, and they are deleted when no HelmChart names them any more.
+ * the record does not list them, and they are deleted when no HelmChart names them any more.
  */
 
 export const chartSecretLabel = 'tsplay.dev/chart'
@@ -13,13 +14,21 @@ const valuesKey = 'values.yaml'
 const valuesSecretOf = ({ metadata }: KubeObject): KubeObject =>
   reference('v1', 'Secret', `tsplay-values-${metadata.name}`, metadata.namespace)
 
+const loginSecretOf = ({ metadata }: KubeObject): KubeObject =>
+  reference('v1', 'Secret', `tsplay-login-${metadata.name}`, metadata.namespace)
+
 /** Whether a HelmChart has its values in a Secret of tsplay. */
 export const hasSecretValues = (chart: KubeObject): boolean =>
   isHelmChart(chart) && chartSpec(chart).valuesSecrets?.[0]?.name === valuesSecretOf(chart).metadata.name
 
 /** Returns references to the Secrets that tsplay has given to a HelmChart. */
-export const secretsOfChart = (chart: KubeObject): KubeObject[] =>
-  hasSecretValues(chart) ? [valuesSecretOf(chart)] : []
+export function secretsOfChart(chart: KubeObject): KubeObject[] {
+  if (!isHelmChart(chart)) return []
+  const { authSecret, dockerRegistrySecret } = chartSpec(chart)
+  const login = loginSecretOf(chart)
+  const hasLogin = (authSecret ?? dockerRegistrySecret)?.name === login.metadata.name
+  return [...(hasSecretValues(chart) ? [valuesSecretOf(chart)] : []), ...(hasLogin ? [login] : [])]
+}
 
 export interface ChartWithSecret {
   readonly chart: KubeObject
@@ -49,6 +58,32 @@ export function withValuesSecret(chart: KubeObject, values: string): ChartWithSe
   const secret = secretFor(chart, valuesSecretOf(chart), { [valuesKey]: values })
   const valuesSecrets = [{ name: secret.metadata.name, keys: [valuesKey] }, ...(spec.valuesSecrets ?? [])]
   return { chart: { ...chart, spec: { ...spec, valuesSecrets } }, secret }
+}
+
+/** Returns the login for the registry of an `oci://` chart, in the format of Docker. */
+export const registryConfig = (chart: string, { username, password }: Login): string =>
+  JSON.stringify({
+    auths: {
+      [registryKey(chart.split('/')[2]!)]: {
+        auth: Buffer.from(`${username}:${password}`).toString('base64'),
+      },
+    },
+  })
+
+/** Docker Hub has its logins under another name. */
+const registryKey = (host: string): string =>
+  /^(registry-1\.)?docker\.io$/.test(host) ? 'https://index.docker.io/v1/' : host
+
+export function withLoginSecret(chart: KubeObject, login: Login): ChartWithSecret {
+  const spec = chartSpec(chart)
+  const isOci = spec.chart?.startsWith('oci://')
+  const secret = secretFor(
+    chart,
+    loginSecretOf(chart),
+    isOci ? { '.dockerconfigjson': registryConfig(spec.chart!, login) } : login,
+  )
+  const field = isOci ? 'dockerRegistrySecret' : 'authSecret'
+  return { chart: { ...chart, spec: { ...spec, [field]: { name: secret.metadata.name } } }, secret }
 }
 
 /** Reverses `withValuesSecret`, to compare or to render the values. */

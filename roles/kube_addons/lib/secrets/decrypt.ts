@@ -9,7 +9,7 @@ import { knownTags } from '../input/scalars.js'
 import type { Source, ValuesLayer } from '../input/source.js'
 import { parseValuesFile, valuesText } from '../input/values-file.js'
 import { chartSpec } from '../kinds.js'
-import { withValuesSecret } from './chart-secrets.js'
+import { withLoginSecret, withValuesSecret } from './chart-secrets.js'
 import { type Decrypted, decryptText } from './ciphertext.js'
 
 type HostChart = RequestArgs['charts'][number]
@@ -56,6 +56,12 @@ function decryptSource(
   }
 }
 
+function withLogin({ login, ...source }: Source): Source {
+  if (!login) return source
+  const { chart, secret } = withLoginSecret(source.objects[0]!, login)
+  return { ...source, objects: [chart], chart_secrets: [...(source.chart_secrets ?? []), secret] }
+}
+
 function decryptChart({ values_layers: layers, ...chart }: HostChart, decryption: Decryption): HostChart {
   if (!layers) return chart
   const { data, secrets } = decryptValues(layers, decryption)
@@ -90,6 +96,8 @@ function maskEverywhere(args: RequestArgs, decryption: Decryption): void {
 
 /** Decrypts the manifests and values files. It does so in the module, so that no variable has their plain text. @throws ModuleFailure */
 export function decryptRequest(args: RequestArgs, decryption: Decryption): RequestArgs {
+  const passwords = [...args.sources, ...args.charts].flatMap(({ login }) => login?.password ?? [])
+  decryption.mask({ values: passwords, isFile: false })
   const problems: Problem[] = []
   const attempt = <T>(setting: string, path: string[], decrypt: () => T): T[] => {
     try {
@@ -109,7 +117,7 @@ export function decryptRequest(args: RequestArgs, decryption: Decryption): Reque
     attempt('cluster_charts', ['name', String(chart.name)], () => decryptChart(chart, decryption)),
   )
   if (problems.length > 0) throw new ModuleFailure(problems).concluding('No object was changed')
-  const decrypted = { ...args, sources, charts }
+  const decrypted = { ...args, sources: sources.map(withLogin), charts }
   maskEverywhere(decrypted, decryption)
   return decrypted
 }

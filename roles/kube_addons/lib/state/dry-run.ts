@@ -23,6 +23,12 @@ export const isWebhookDown = (error: string): boolean =>
 export const isUnknownKind = (error: string): boolean =>
   /no matches for kind|could not find the requested resource/.test(error)
 
+/** Returns the kinds in an error that a CRD could add. */
+export const missingKinds = (error: string): Pick<KubeObject, 'apiVersion' | 'kind'>[] =>
+  [...new Set(error.match(/no matches for kind "\w+" in version "[^"]*\.[^"]*"/g))]
+    .map((text) => text.split('"'))
+    .map(([, kind = '', , apiVersion = '']) => ({ apiVersion, kind }))
+
 /** kubectl prints no object if it fails for one, so a failed batch is split. */
 async function predict(client: Client, batch: readonly Write[]): Promise<Write[]> {
   const completed = await send(client, batch, ['--dry-run=server', '-o', 'json'])

@@ -2,9 +2,11 @@ import { posix } from 'node:path'
 import { type Change, ModuleFailure, type ProbeHost } from 'tsplay'
 import { joinExpandedWords, outputText, shellScript } from 'tsplay/kit'
 import { helm } from 'tsplay/roles/kube_modules/library/helm.js'
-import { archiveDigest } from '../chart/archive.js'
+import { archiveDigest, unpackChart } from '../chart/archive.js'
+import { metadataOf } from '../chart/contents.js'
 import { isExactVersion, isSameVersion } from '../chart/versions.js'
 import { type ChartArgs, type Request, releaseOfArgs } from '../input/request.js'
+import { withPrivateChart } from '../preview/with-login.js'
 import type { Cluster } from './cluster.js'
 import type { Release } from './releases.js'
 
@@ -65,7 +67,12 @@ async function compare(host: ProbeHost, args: ChartArgs, stored: Release, hasHel
   if (args.content || (hasPlainValues && isPinnedTo(args, chart))) return { release, wanted }
   const unresolved = { release, wanted: { ...wanted, chart: chart.name } }
   if (!hasHelm) return unresolved
-  return helm.probe(host, args).catch((error: unknown) => {
+  const probePrivate = async (): Promise<State> => {
+    const { content } = await withPrivateChart(host, args)
+    const { name, version } = metadataOf(unpackChart(Buffer.from(content!, 'base64')))
+    return { release, wanted: { ...wanted, chart: `${name}-${version}` } }
+  }
+  return (args.login ? probePrivate() : helm.probe(host, args)).catch((error: unknown) => {
     // The chart then counts as changed, and its preview has the error.
     if (error instanceof ModuleFailure) return unresolved
     throw error

@@ -21,6 +21,8 @@ export interface Entry {
   readonly hasCrds?: true | undefined
   /** Set if it has values from an encrypted file. */
   readonly isEncrypted?: true | undefined
+  /** Set while `state: initial` is installing it. */
+  readonly isInitial?: true | undefined
 }
 
 /** A wait that a run has not seen succeed. The next run repeats it. */
@@ -37,6 +39,8 @@ export interface AddonRecord {
   /** The names of the files of extra_manifests. */
   readonly files: readonly string[]
   readonly waits?: readonly Wait[] | undefined
+  /** The keys of the objects, releases and manifests that `state: initial` must not install again. */
+  readonly initialized?: readonly string[] | undefined
   /** The commit of the inventory at the last change. */
   readonly commit?: string | undefined
 }
@@ -83,29 +87,38 @@ export function readRecord(json: string): StoredRecord {
     waits: linesOf(data.waits)
       .map((line) => JSON.parse(line) as { object: string })
       .map((wait) => ({ ...wait, object: objectOfLine(wait.object) })),
+    initialized: linesOf(data.initialized),
     commit: data.commit,
   }
 }
 
-export const isEmptyRecord = ({ entries, files, waits = [] }: AddonRecord): boolean =>
-  entries.length + files.length + waits.length === 0
+export const isEmptyRecord = ({ entries, files, waits = [], initialized = [] }: AddonRecord): boolean =>
+  entries.length + files.length + waits.length + initialized.length === 0
 
 /** Returns the ConfigMap. Versions up to 0.5.0 find none of their keys in it, and so delete nothing. */
-export function recordObject({ entries, files, waits = [], commit }: AddonRecord): KubeObject {
+export function recordObject({
+  entries,
+  files,
+  waits = [],
+  initialized = [],
+  commit,
+}: AddonRecord): KubeObject {
   const text = (lines: readonly string[]): string => lines.toSorted().join('\n')
   const origins = [...new Set(entries.flatMap(({ origin }) => origin ?? []))].sort()
-  const lines = entries.map(({ object, uid, ours, source, file, origin, ran, hasCrds, isEncrypted }) =>
-    JSON.stringify({
-      object: lineOf(object),
-      uid,
-      ours,
-      source,
-      file,
-      origin: origin && origins.indexOf(origin),
-      ran,
-      hasCrds,
-      isEncrypted,
-    }),
+  const lines = entries.map(
+    ({ object, uid, ours, source, file, origin, ran, hasCrds, isEncrypted, isInitial }) =>
+      JSON.stringify({
+        object: lineOf(object),
+        uid,
+        ours,
+        source,
+        file,
+        origin: origin && origins.indexOf(origin),
+        ran,
+        hasCrds,
+        isEncrypted,
+        isInitial,
+      }),
   )
   return {
     ...reference('v1', 'ConfigMap', 'tsplay-addons', 'kube-system'),
@@ -119,6 +132,7 @@ export function recordObject({ entries, files, waits = [], commit }: AddonRecord
           ...new Set(waits.map((wait) => JSON.stringify({ ...wait, object: lineOf(wait.object) }))),
         ]),
       }),
+      ...(initialized.length > 0 && { initialized: text(initialized) }),
       ...(commit && { commit }),
     },
   }

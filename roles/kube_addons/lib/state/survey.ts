@@ -32,7 +32,7 @@ import type { AddonRecord } from './record.js'
 import { hasUnfinishedRevision, readReleases } from './releases.js'
 
 /** kubectl fails if one aggregated API is down, such as that of metrics-server, but still lists the others. */
-async function discover(client: Client, cluster: Cluster): Promise<void> {
+export async function discover(client: Client, cluster: Cluster): Promise<void> {
   if (cluster.resources.size > 0) return
   const completed = await runKubectl(client, ['api-resources', '--no-headers'])
   cluster.resources = new Map(
@@ -163,7 +163,6 @@ export async function readDependents(
 ): Promise<void> {
   if (roots.length === 0) return
   await discover(client, cluster)
-  cluster.add(await readHeads(client, dataKinds, volumeFields))
   const releases = [
     ...cluster.all().filter(isHelmChart).map(releaseOf),
     ...roots.flatMap((root) => markedRelease(root) ?? []),
@@ -173,6 +172,8 @@ export async function readDependents(
     .map(addonOf)
   await readMore(client, cluster, [...releases, ...addons])
   await readMore(client, cluster, roots.filter(isChart).flatMap(cluster.renderedBy))
+  // The heads lack the marks of other tools, so they come second.
+  cluster.add(await readHeads(client, dataKinds, volumeFields))
   await readOwners(client, cluster)
 }
 

@@ -1,5 +1,6 @@
 import { type Problem, type Reason, refusal } from 'tsplay/kit'
 import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
+import { toolOfRelease } from '../../handover/tools.js'
 import { addonOf, addonSelector, isChart, releaseOf } from '../../kinds.js'
 import type { Entry } from '../../state/record.js'
 import { allOf } from '../names.js'
@@ -138,6 +139,8 @@ export function decideFile(name: string, { request, record, cluster }: RemovalCo
 
 function obstacleToMove(live: KubeObject, isOurs: boolean, context: RemovalContext): string | undefined {
   if (!isOurs) return 'tsplay did not install it, so delete its HelmChart yourself'
+  const tool = toolOfRelease(live, context.cluster)
+  if (tool) return `${tool} manages it, so move it there, and give the chart state: initial`
   return dataObstacle([live], context) ?? (context.request.scope === 'nothing' ? scopeAdvice() : undefined)
 }
 

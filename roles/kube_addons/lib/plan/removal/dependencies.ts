@@ -61,6 +61,7 @@ export function dependenciesOf(
     isWanted,
     isInRequestedChart,
     isUnmanaged,
+    isHandedOver: cluster.isAmong(request.handOver?.installed ?? []),
     /** Names the data that a deletion takes with it. */
     losses: (live: KubeObject): string[] =>
       [

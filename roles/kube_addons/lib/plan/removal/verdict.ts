@@ -42,6 +42,7 @@ export function verdictOf(entry: Entry, source: LeavingSource, context: RemovalC
 export function reasonToForget(entry: Entry, context: RemovalContext): string | undefined {
   const { cluster, dependencies } = context
   const live = cluster.get(entry.object)!
+  if (entry.isInitial || dependencies.isHandedOver(live)) return 'it has state: initial'
   if (dependencies.isUnmanaged(live)) return 'it has state: unmanaged'
   if (dependencies.isInRequestedChart(live)) return 'a requested chart has it'
   const manager = managerOf(live, entry, context)

@@ -82,6 +82,7 @@ export function useSite(): void {
         command: ['apply.yaml'],
       },
       program: resolve(import.meta.dirname, '../../../../../dist/runner/cli.cjs'),
+      kubeconfig: async () => server.env.KUBECONFIG!,
       kubectl: async (words, input) =>
         execFileSync('kubectl', words.replaceAll("'", '').split(' '), {
           env: server.env,

@@ -1,0 +1,28 @@
+import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
+import type { Entries } from '../plan/ownership.js'
+import type { Removals } from '../plan/removal/decide.js'
+import type { Situation } from '../plan/situation.js'
+import { isDetachable } from './initial.js'
+import { toolOfRelease } from './tools.js'
+
+/** Returns the HelmCharts with which k3s would revert another tool's release. `unmanaged` leaves even those alone. */
+export function detachedCharts(
+  { request, cluster }: Situation,
+  { dropped }: Entries,
+  { forgotten }: Removals,
+): KubeObject[] {
+  const isForgotten = cluster.isAmong(forgotten.map(({ object }) => object))
+  const isUnmanaged = cluster.isAmong(request.unmanaged)
+  const takenOver = dropped
+    .filter(({ object }) => isForgotten(object) && !isUnmanaged(object))
+    .map(({ object }) => cluster.get(object)!)
+    .filter((live) => isDetachable(live) && toolOfRelease(live, cluster))
+  return [...(request.handOver?.helmCharts ?? []), ...takenOver]
+}
+
+/** The nodes change before the charts. */
+export const lateDetachRisks = ({ request }: Situation, detached: readonly KubeObject[]): string[] =>
+  (request.changes_nodes ? detached : []).map(
+    ({ metadata }) =>
+      `if this run upgrades k3s, that runs Helm for ${metadata.name} before the hand-over: hand it over in a run of its own`,
+  )
