@@ -20,6 +20,7 @@
   pre_tasks:
     - name: Check that exactly one host is selected
       assert:
+        code: wrong-option
         that: ansible_play_hosts_all.length === 1
         fail_msg: the cluster needs one Docker host, not <%= ansible_play_hosts_all.length %>. Nothing was changed
         remedies:

@@ -22,6 +22,7 @@
   tasks:
     - name: Check that a directory is set
       assert:
+        code: wrong-setting
         that: (vars.airgap_dir ?? null) !== null
         fail_msg: airgap_dir is not set
         remedies:
@@ -30,6 +31,7 @@
 
     - name: Check that a release is set
       assert:
+        code: wrong-setting
         that: kube_requested_release !== null || (kube_distribution === 'k3s' && vars.k3s_channel !== null)
         fail_msg: <%= kube_distribution %>_version is not set
         remedies:

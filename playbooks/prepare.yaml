@@ -18,6 +18,7 @@
     # Each shard would resolve a channel separately, and could get a different release.
     - name: Check that the inventory pins a version
       assert:
+        code: wrong-setting
         that: kube_requested_release !== null
         fail_msg: the inventory pins no version, so the hosts could get different ones
         remedies: ['Set <%= kube_distribution %>_version in the inventory']

@@ -44,6 +44,7 @@
 
     - name: Check that the limit includes the hosts to remove
       fail:
+        code: limit
         msg: "--limit excludes <%= kube_excluded.map(node => node.host).join(', ') %>, so it would join again. Nothing was changed"
         remedies:
           - { text: Run it without --limit, repeat: true, limit: null }

@@ -47,6 +47,7 @@
     # `yes` is accepted for any cluster, because existing scripts pass it.
     - name: Check the name of the cluster
       assert:
+        code: not-confirmed
         that: "['yes', true, cluster_context].includes(vars.confirm) || vars.typed_name === cluster_context"
         fail_msg: the answer is not the name of the cluster. Nothing was changed. Its name is <%= cluster_context %>
       run_once: true

@@ -22,6 +22,7 @@
   tasks:
     - name: Check that the limit includes a server
       fail:
+        code: limit
         msg: the tests run on a server, but --limit excludes all
         remedies:
           - { text: Run it without --limit, repeat: true, limit: null }

@@ -72,6 +72,10 @@ export const wrongSetting = (
 
 export const withCode = (code: string, reason: Reason): Problem => printable({ ...asProblem(reason), code })
 
+/** Gives a code to those reasons that have none. */
+export const withDefaultCode = (code: string, reasons: readonly Reason[]): Problem[] =>
+  reasons.map((reason) => withCode(asProblem(reason).code ?? code, reason))
+
 /** Applies a mask of secrets to all texts of a problem. */
 export const maskProblem = (problem: ShownProblem, mask: (text: string) => string): ShownProblem => ({
   ...problem,

@@ -71,6 +71,7 @@ export {
   type Remedy,
   refusal,
   withCode,
+  withDefaultCode,
   wrongSetting,
 } from '../problems.js'
 export { createRedactor } from '../secrets/redact.js'

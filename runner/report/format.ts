@@ -77,7 +77,7 @@ export function itemLines(item: ItemResult): string[] {
     item.label?.startsWith('/') && text.includes(item.label) ? oneLine(text) : `${label}${oneLine(text)}`
   const lines = [...debugLines(item), ...item.summary.map(labelled)]
   if (item.message && item.status !== 'skipped') lines.push(`${label}${sanitize(item.message)}`)
-  for (const { at, frame } of item.problems ?? [])
+  for (const [at, frame] of new Map(item.problems?.map((each) => [each.at, each.frame])))
     if (at) lines.push(`setting: ${shortLocation(at)}`, sanitize(frame ?? ''))
   if (item.status === 'failed') lines.push(...outputLines(item.result))
   if (item.hint) lines.push(`hint: ${oneLine(item.hint)}`)

@@ -36,8 +36,9 @@ const labelOf = (level: string, hosts: readonly string[]): string =>
 /** More causes with the same remedies are only counted. */
 const maxCauses = 5
 
-/** Lists the causes that have the same remedies above one copy of these. */
+/** Lists the causes that have the same remedies above one copy of these. Each place has one frame. */
 function groupedRows(level: string, problems: readonly [ShownProblem, string[]][]): Row[] {
+  const framed = new Set<string | undefined>()
   return [...groupBy(problems, ([{ remedies }]) => JSON.stringify(remedies)).values()].flatMap((same) => {
     const [{ remedies }] = same[0]!
     const others =
@@ -47,12 +48,15 @@ function groupedRows(level: string, problems: readonly [ShownProblem, string[]][
       [...new Set(others.flatMap(([, hosts]) => hosts))],
     ]
     const shown = others.length > 1 ? [...same.slice(0, maxCauses), rest] : same
-    return shown.flatMap(([problem, hosts], at) =>
-      problemRows(
-        { ...problem, remedies: at === shown.length - 1 ? remedies : [] },
+    const lastOfPlace = new Map(shown.map(([problem], at) => [problem.at, at]))
+    return shown.flatMap(([{ frame, ...problem }, hosts], at) => {
+      const hasFrame = frame !== undefined && lastOfPlace.get(problem.at) === at && !framed.has(problem.at)
+      if (hasFrame) framed.add(problem.at)
+      return problemRows(
+        { ...problem, ...(hasFrame && { frame }), remedies: at === shown.length - 1 ? remedies : [] },
         labelOf(level, problem.at ? [] : hosts),
-      ),
-    )
+      )
+    })
   })
 }
 

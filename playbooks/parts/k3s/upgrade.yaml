@@ -19,6 +19,7 @@
   pre_tasks:
     - name: Check that a release is given
       assert:
+        code: wrong-setting
         that: (vars.k3s_version ?? vars.k3s_channel ?? null) !== null
         fail_msg: k3s_version is not set
         remedies:

@@ -9,6 +9,7 @@
   tasks:
     - name: Refuse to replace CAs and keys
       assert:
+        code: unsupported
         that: (vars.ca_dir ?? null) === null && !toBool(vars.service_account_key ?? false)
         fail_msg: only k3s supports <%= tsplayOption('ca_dir', 'DIR') %> and <%= tsplayOption('service_account_key') %>. Nothing was changed
         remedies: ['To create a new cluster with your own CAs, set cluster_ca_dir']

@@ -9,6 +9,7 @@
   tasks:
     - name: Refuse a kubeadm cluster
       fail:
+        code: unsupported
         msg: this playbook is only for k3s. Nothing was changed
         remedies:
           - { text: "With kubeadm, start stopped nodes", command: cluster }

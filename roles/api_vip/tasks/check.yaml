@@ -1,5 +1,5 @@
 - name: Check that the server can use api_vip
-  assert: { that: api_vip_problem === null, fail_msg: "<%= api_vip_problem ?? '' %>", setting: api_vip, quiet: true }
+  assert: { code: wrong-setting, that: api_vip_problem === null, fail_msg: "<%= api_vip_problem ?? '' %>", setting: api_vip, quiet: true }
 
 # All servers must list each other as peers: a server that receives no VRRP advertisements would also claim the address.
 - name: Check that the run includes all servers
@@ -16,6 +16,7 @@
 
 - name: Refuse an address that is in use
   fail:
+    code: address-in-use
     msg: api_vip <%= api_vip %> already responds, so another machine or program uses it
     setting: api_vip
     remedies:

@@ -1,5 +1,6 @@
 - name: Check that the addresses of all servers are known
   assert:
+    code: unknown-address
     that: api_vip_servers_without_address.length === 0
     fail_msg: this run has no address of <%= api_vip_servers_without_address.join(', ') %> for api_vip
     remedies:

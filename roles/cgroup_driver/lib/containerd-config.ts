@@ -50,7 +50,7 @@ function readConfig(config: string): TomlTable {
   } catch (error) {
     throw new ModuleFailure(
       refusal(`${file} is not valid TOML (${(error as Error).message}): correct it, or move it away`),
-    )
+    ).coded('host-file')
   }
 }
 
@@ -66,7 +66,7 @@ function withVersion(config: string): string {
     refusal(
       `${file} has the format of version ${version ?? 1}, not 2, 3 or 4: move the file away, or convert it with containerd config migrate`,
     ),
-  )
+  ).coded('host-file')
 }
 
 /** Returns the tables of the CRI plugin, which version 3 has split in two. */
@@ -120,7 +120,7 @@ function withRegistries(currentConfig: string, { dir, logins }: Registries): str
       refusal(
         `${file} has its own settings of registries: move them to registries_config_yaml, or remove that variable`,
       ),
-    )
+    ).coded('host-file')
   const config = setValue(currentConfig, table, 'config_path', dir)
   const lines = Object.entries(logins).flatMap(([host, fields]) => [
     `[${table}.configs.${tomlValue(host)}.auth]`,

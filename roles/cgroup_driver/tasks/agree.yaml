@@ -3,6 +3,7 @@
 
 - name: Check that kubelet and runtime use the same cgroup driver
   assert:
+    code: cgroup-driver
     that: "Object.values(cgroup_effective).includes('') || cgroup_effective.runtime === cgroup_effective.kubelet"
     fail_msg: kubelet uses the cgroup driver <%= cgroup_effective.kubelet %>, but <%= cgroup_runtime_name %> uses <%= cgroup_effective.runtime %>, so pods would not start
     remedies:

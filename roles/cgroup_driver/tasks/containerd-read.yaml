@@ -7,6 +7,7 @@
 
 - name: Check that the containerd configuration is readable
   assert:
+    code: host-file
     that: kubeIsReadOrMissing(cgroup_containerd_file)
     fail_msg: "/etc/containerd/config.toml is not a readable file in UTF-8: correct it, or move it away"
     quiet: true

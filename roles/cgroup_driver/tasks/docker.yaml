@@ -5,6 +5,7 @@
 
 - name: Check that the Docker configuration is readable
   assert:
+    code: host-file
     that: kubeIsReadOrMissing(cgroup_docker_file)
     fail_msg: "/etc/docker/daemon.json is not a readable file in UTF-8: correct it, or move it away"
     quiet: true

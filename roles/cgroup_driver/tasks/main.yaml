@@ -1,5 +1,6 @@
 - name: Check that the memory cgroup controller is enabled
   assert:
+    code: unfit-host
     that: facts.cgroup.controllers.includes('memory')
     fail_msg: >-
       the kernel has no memory controller (cgroup v<%= facts.cgroup.version %>), so <%= kube_distribution %> would not

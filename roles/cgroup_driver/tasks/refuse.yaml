@@ -1,6 +1,7 @@
 # Rejects changes that would orphan the pods of a running node. Preflight also runs this file, before any host is changed.
 - name: Check that the init system supports the cgroup driver
   assert:
+    code: wrong-setting
     that: kube_cgroup_driver !== 'systemd' || facts.init === 'systemd'
     fail_msg: cgroup_driver is systemd, but the init of this host is <%= facts.init %>
     setting: cgroup_driver
@@ -13,6 +14,7 @@
 - name: Check the cgroup driver of the embedded containerd
   vars: { cgroup_wanted_line: "runtime <%= kube_cgroup_driver === 'systemd' %>" }
   assert:
+    code: wrong-setting
     that: cgroup_embedded_runtime_lines.length === 0 || cgroup_driver === 'auto' || cgroup_embedded_runtime_lines.includes(cgroup_wanted_line)
     fail_msg: cgroup_driver is <%= cgroup_driver %>, but the template of <%= kube_distribution %>'s containerd sets another driver
     setting: cgroup_driver

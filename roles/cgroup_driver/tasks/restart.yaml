@@ -13,6 +13,7 @@
 
 - name: Fail if the CRI plugin did not start
   fail:
+    code: runtime
     msg: the CRI plugin of containerd did not start
     remedies:
       - { text: Read its log on the host, lines: ["journalctl -u containerd"] }

@@ -10,6 +10,7 @@
 
 - name: Check the cgroup driver of the restarted runtime
   assert:
+    code: cgroup-driver
     that: cgroup_current_driver === kube_cgroup_driver
     fail_msg: >-
       <%= container_runtime %> was restarted, but still uses the cgroup driver <%= cgroup_current_driver %>, not <%= kube_cgroup_driver %>:

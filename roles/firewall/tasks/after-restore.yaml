@@ -6,6 +6,7 @@
 
     - name: Check that the ports of the ingress are known
       fail:
+        code: firewall
         msg: the cluster is restored, but its Services cannot be read, so the node ports of the ingress may be open
         remedies: [{ text: Restrict them, command: apply }]
       when: firewall_services.rc !== 0

@@ -1,5 +1,6 @@
 - name: Check that every node has an address
   assert:
+    code: unknown-address
     that: firewall_unknown.length === 0
     fail_msg: "the address of <%= firewall_unknown.join(', ') %> is unknown: set cluster_node_ip for each of these hosts"
   vars:

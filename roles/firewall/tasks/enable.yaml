@@ -18,6 +18,7 @@
 
     - name: Check that the firewall has admitted the login
       assert:
+        code: firewall
         that: firewall_trial.stdout.trim() !== 'undone'
         fail_msg: <%= firewall_to_enable %> admitted no new SSH login at port <%= firewall_ssh.needed.join(', ') %> within <%= firewall_confirm_timeout %> s, so the host has turned it off again
         remedies:

@@ -1,5 +1,6 @@
 - name: Check that the ingress can be restricted
   assert:
+    code: unfit-host
     that: facts.init === 'systemd'
     fail_msg: firewall_web_enforce needs systemd
     setting: firewall_web_enforce

@@ -28,7 +28,7 @@ export const k3sLosses = defineControl({
   run({ accept, ...takeover }, { host }) {
     const found = describeLosses(host, takeover as unknown as Takeover)
     if (found === null) return { fields: { losses: [] } }
-    if (!accept) throw new ModuleFailure(found.refusal, { losses: found.losses })
+    if (!accept) throw new ModuleFailure(found.refusal, { losses: found.losses }).coded('settings-loss')
     return { fields: { losses: found.losses }, says: ['these settings are discarded:', ...found.losses] }
   },
 })

@@ -8,6 +8,7 @@
 
 - name: Check that the server answers
   assert:
+    code: api
     that: k3s_node_list_result.rc === 0
     fail_msg: "the API server is unreachable on <%= inventory_hostname %>: <%= k3s_node_list_result.stderr_lines.at(-1) ?? '' %>"
     remedies:

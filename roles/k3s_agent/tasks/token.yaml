@@ -9,5 +9,5 @@
   register: k3s_tokens
 
 - name: Refuse an empty token
-  fail: { problems: "<%= k3sEmptyTokens(k3s_token_server, k3s_tokens) %>" }
+  fail: { code: token, problems: "<%= k3sEmptyTokens(k3s_token_server, k3s_tokens) %>" }
   when: k3sEmptyTokens(k3s_token_server, k3s_tokens).length > 0

@@ -6,6 +6,7 @@
 
 - name: Check that the backup is complete
   assert:
+    code: unusable-backup
     that:
       - k3s_backup_copy_stats.results.every(result => result.stat.checksum === result.item.sha256)
       - k3s_backup_files.some(file => /^(snapshot|db\.tar)/.test(file.name))

@@ -3,6 +3,7 @@
 
 - name: Refuse to back up an external database
   assert:
+    code: unsupported
     that: "!k3s_external_database"
     fail_msg: >-
       this cluster stores its data in an external database (datastore-endpoint). Back up the database with its own tools, and also the file
@@ -19,13 +20,14 @@
 
 - name: Check that a server with a datastore is running
   assert:
+    code: api
     that: k3s_backup_server !== null
     fail_msg: no API server is reachable, but a snapshot needs a running server
     remedies: [{ text: Find the cause, command: status }, { text: List the earlier backups, command: backups }]
     quiet: true
 
 - name: Refuse an empty token
-  fail: { problems: "<%= k3sServersWithoutToken([k3s_backup_server], hostvars) %>" }
+  fail: { code: token, problems: "<%= k3sServersWithoutToken([k3s_backup_server], hostvars) %>" }
   when: k3sServersWithoutToken([k3s_backup_server], hostvars).length > 0
 
 - include_role: { name: k3s_sqlite, tasks_from: check-copy }

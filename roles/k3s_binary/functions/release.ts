@@ -54,7 +54,7 @@ export const k3sDownloads = pure(
       if (images.length === 0)
         throw new ModuleFailure(
           wrongSetting('k3s_mirror', `${list} lists no archive of images: check k3s_mirror`),
-        )
+        ).coded('release-files')
       const download = (file: string) => ({ url: file, dest: `${folder}/${basename(file)}` })
       return [
         download(list),

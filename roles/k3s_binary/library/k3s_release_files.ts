@@ -71,7 +71,7 @@ export const k3sReleaseFilesModule = defineControl({
         },
       }
     } catch (error) {
-      if (error instanceof ReleaseFilesError) throw new ModuleFailure([error.reason])
+      if (error instanceof ReleaseFilesError) throw new ModuleFailure([error.reason]).coded('release-files')
       throw error
     }
   },

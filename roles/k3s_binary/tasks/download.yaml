@@ -1,5 +1,6 @@
 - name: Check that a version or channel is set
   assert:
+    code: wrong-setting
     that: k3s_release !== null
     fail_msg: set k3s_version or k3s_channel, or airgap_dir with the files of a version
 

@@ -15,6 +15,7 @@
 
 - name: Check that ca_dir contains CA files
   assert:
+    code: wrong-option
     that: ca_dir === null || k3s_ca_given.names.length > 0
     fail_msg: >-
       <%= k3s_ca_dir %> and its subdirectory tls contain none of the files that k3s can replace:
@@ -28,6 +29,7 @@
 
 - name: Require confirmation for CAs that disconnect the nodes
   assert:
+    code: disruptive-ca
     that: "!k3s_ca_is_disruptive || (force && (confirm === cluster_context || ansible_check_mode))"
     fail_msg: >-
       <%= k3s_ca_untrusted.join(', ') %> in <%= k3s_ca_given.dir %> is not signed by the current root CA, or the file lacks the

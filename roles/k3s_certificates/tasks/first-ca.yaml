@@ -6,6 +6,7 @@
 
 - name: Check that k3s has installed the new CAs
   assert:
+    code: rotation
     that: "!k3s_ca_differs || ansible_check_mode"
     fail_msg: >-
       k3s on <%= inventory_hostname %> has restarted and still uses the old <%= k3s_ca_outdated.join(', ') %>.

@@ -13,6 +13,7 @@
 
 - name: Check that no certificate expires soon
   assert:
+    code: certificates
     that: k3s_expiry.short.length === 0
     fail_msg: <%= k3s_expiry.short.length %> certificates expire within <%= min_days %> days
     remedies:

@@ -72,7 +72,7 @@ export const k3sClusterInfo = defineModule({
       {
         answered: queryResult.error === null,
       },
-    )
+    ).coded('member-down')
   },
   neverChanges: true,
   diff: () => undefined,

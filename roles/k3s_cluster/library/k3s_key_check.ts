@@ -63,7 +63,7 @@ export const k3sKeyCheck = defineModule({
         advice,
       )
     })
-    throw new ModuleFailure(problems).concluding('No node was restarted')
+    throw new ModuleFailure(problems).coded('wrong-setting').concluding('No node was restarted')
   },
   apply: async () => ({}),
 })

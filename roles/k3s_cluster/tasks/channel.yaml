@@ -15,6 +15,7 @@
 
 - name: Check that the channel has a release
   assert:
+    code: wrong-setting
     that: k3s_channel_release !== null || k3s_channel_is_down
     fail_msg: <%= k3s_channel_url %> has no channel <%= k3s_channel %>
     setting: k3s_channel

@@ -2,12 +2,14 @@
 
 - name: Check that the runtime can be installed
   assert:
+    code: unfit-host
     that: k3s_runtime_check.problems.length === 0
     fail_msg: <%= k3s_runtime_check.problems.join('; ') %>
     setting: container_runtime
 
 - name: Check the keys of registries_config_yaml
   assert:
+    code: wrong-setting
     that: container_runtime_registry_keys.length === 0
     fail_msg: "k3s would ignore <%= container_runtime_registry_keys.join(', ') %> in registries_config_yaml: valid keys are mirrors and configs"
     setting: registries_config_yaml

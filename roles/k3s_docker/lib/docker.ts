@@ -157,7 +157,7 @@ export async function readHost(host: ProbeHost, cluster: string, limit: number):
       [`Docker does not respond: ${outputText(stderr)}`],
       {},
       'install and start Docker. The user must be in the group docker; otherwise add --become',
-    )
+    ).coded('runtime')
   return {
     containers: outputLines(stdout).map(parseContainer),
     network: await readNetwork(host, cluster),

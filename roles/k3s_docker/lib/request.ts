@@ -64,7 +64,7 @@ export const requestArgument = z.strictObject({
 export type Request = z.output<typeof requestArgument>
 
 export const refusal = (problem: string): ModuleFailure =>
-  new ModuleFailure([problem]).concluding('Nothing was changed')
+  new ModuleFailure([problem]).coded('wrong-option').concluding('Nothing was changed')
 
 /** Reserved options, which the role sets itself or depends on. */
 const reservedK3sFlags =

@@ -1,5 +1,6 @@
 - name: Check that an action is set
   assert:
+    code: wrong-option
     that: power !== null
     fail_msg: "power is not set: use stopped, started, restarted or rebooted"
     quiet: true

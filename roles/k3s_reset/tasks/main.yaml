@@ -3,6 +3,7 @@
 
 - name: Refuse a host with another Kubernetes distribution
   fail:
+    code: other-distribution
     msg: this host has <%= kube_other_distribution %>, so it is not reset
     setting: distribution
     remedies:
@@ -51,6 +52,7 @@
 
 - name: Check that nothing is left
   assert:
+    code: reset-incomplete
     that: k3s_reset_leftovers.length === 0
     fail_msg: "not removed from this host: <%= k3sResetRest({ k3s_reset_leftovers }) %>"
     remedies:

@@ -45,6 +45,8 @@ export const k3sBackupSettings = defineControl({
         'If the cluster is down, enable it in the settings on each server',
         `To accept the loss, add ${optionText('discard_data')}`,
       ),
-    ).concluding('No node was stopped')
+    )
+      .coded('data-loss')
+      .concluding('No node was stopped')
   },
 })

@@ -84,9 +84,9 @@ export const k3sSnapshotsModule = defineControl({
           `To restore the newest anyway, use ${optionText('snapshot', snapshots[0]!.name)}`,
         ),
         listed,
-      )
+      ).coded('other-cluster-backup')
     const chosen = chooseSnapshot(own.length > 0 ? own : all, wanted) ?? unlisted
-    if (!chosen) throw new ModuleFailure(notFoundMessage(wanted, snapshots), listed)
+    if (!chosen) throw new ModuleFailure(notFoundMessage(wanted, snapshots), listed).coded('missing-backup')
     const tokenServer = servers.find(({ host }) => host === chosen.host) ?? servers[0]
     return {
       fields: {

@@ -16,6 +16,7 @@
 
 - name: Check that the backup is complete and belongs to this cluster
   assert:
+    code: "<%= k3s_backup_is_usable ? 'other-cluster-backup' : 'unusable-backup' %>"
     that: k3s_backup_problem === null
     fail_msg: <%= k3s_backup_problem ?? '' %>
     quiet: true

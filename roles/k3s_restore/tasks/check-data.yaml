@@ -26,6 +26,7 @@
 
     - name: Report the problem
       fail:
+        code: unusable-backup
         msg: <%= backup ?? k3s_snapshot.name %> <%= k3s_data_problem.stdout %>. No node was stopped
         remedies:
           - { text: 'Correct that, or choose another one', command: "<%= backup === null ? 'snapshots' : 'backups' %>" }

@@ -1,6 +1,7 @@
 # Runs every check that is possible before the cluster is changed.
 - name: Check the arguments
   assert:
+    code: wrong-option
     that:
       - "[backup, from, snapshot].filter(source => source !== null).length === 1"
       - from === null || k3s_restore_servers.includes(from)
@@ -35,6 +36,7 @@
 # A snapshot does not tell which version wrote it.
 - name: Check that the host can be a server
   assert:
+    code: restore-target
     that: "k3s_is_new_server ? !k3s_is_restore_server || snapshot === null : facts.k3s.installed !== null && facts.k3s.role === 'server'"
     fail_msg: <%= inventory_hostname %> is not a k3s server yet
     remedies: [{ text: 'Restore a backup instead, or create the cluster first', command: cluster, limit: <%= server_group %> }]
@@ -42,6 +44,7 @@
 
 - name: Check that the server can join the restored one
   assert:
+    code: restore-target
     that: k3s_rejoin_problem === null
     fail_msg: <%= k3s_rejoin_problem ?? '' %>
     quiet: true
@@ -49,6 +52,7 @@
 
 - name: Check that the remaining servers can run the cluster
   assert:
+    code: restore-target
     that: k3s_restore_roles_problem === null
     fail_msg: <%= k3s_restore_roles_problem ?? '' %>
     quiet: true
@@ -69,6 +73,7 @@
 
 - name: Check that the server has etcd data
   assert:
+    code: restore-target
     that: k3s_survivor_data.stat.exists
     fail_msg: <%= inventory_hostname %> has no etcd data
     remedies: [{ text: 'Name another server, or choose a backup', command: backups }]

@@ -55,11 +55,12 @@
 
 - name: Refuse an empty token for the restored data
   fail:
+    code: unusable-backup
     msg: the token file of the backup or the snapshot is empty, so k3s could not decrypt the data
     remedies: [Write the token that the cluster had at that time into the file, Or restore another backup]
   when: k3s_is_restore_server && k3s_restore_token !== null && k3s_restore_password === ''
 
 # Without a token of their own, the data and the server keep the present one.
 - name: Refuse an empty token
-  fail: { problems: "<%= k3sServersWithoutToken([inventory_hostname], hostvars) %>" }
+  fail: { code: token, problems: "<%= k3sServersWithoutToken([inventory_hostname], hostvars) %>" }
   when: k3s_is_restore_server && k3s_restore_token === null && k3sServersWithoutToken([inventory_hostname], hostvars).length > 0

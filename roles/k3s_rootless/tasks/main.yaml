@@ -15,6 +15,7 @@
 
 - name: Check that k3s can run without root
   assert:
+    code: unfit-host
     that: k3s_rootless_problems.length === 0
     fail_msg: <%= k3s_rootless_problems.join('; ') %>; nothing was changed
 

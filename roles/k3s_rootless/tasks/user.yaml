@@ -50,6 +50,7 @@
 
 - name: Check that control groups are delegated
   assert:
+    code: unfit-host
     that: k3s_rootless_undelegated.length === 0
     fail_msg: "systemd does not delegate <%= k3s_rootless_undelegated.join(', ') %> to <%= k3s_rootless_user %> yet: the services of the user were running before"
     remedies:

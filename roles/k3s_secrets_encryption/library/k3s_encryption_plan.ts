@@ -26,7 +26,8 @@ export const k3sEncryptionPlanModule = defineControl({
   readOnly: true,
   run({ status, configured, ...request }) {
     const plan = planEncryption({ ...request, status: parseEncryptionStatus(status), wanted: configured })
-    if ('problem' in plan) throw new ModuleFailure([plan.problem]).concluding('Nothing was changed')
+    if ('problem' in plan)
+      throw new ModuleFailure([plan.problem]).coded('unsupported-change').concluding('Nothing was changed')
     return { fields: { steps: plan.steps } }
   },
 })

@@ -17,6 +17,7 @@
 
 - name: Check that all servers have the same keys
   assert:
+    code: rotation
     that: k3s_encryption_hashes_match
     fail_msg: the servers use different keys, because a run was interrupted
     remedies:

@@ -4,6 +4,7 @@
 # A play without the survey does not know that the other servers have a cluster, so its empty first server would not join.
 - name: Check that the server would not create a second cluster
   assert:
+    code: second-cluster
     that: "k3s_joins || k3s_external_database || facts.k3s.role === 'server' || kube_running_servers.length === 0"
     fail_msg: >-
       <%= inventory_hostname %> is new and the first server of the inventory, so it would create a second cluster next to

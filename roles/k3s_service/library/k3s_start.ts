@@ -126,7 +126,7 @@ export const k3sStart = defineModule({
     const detail = found.cause === null ? last : `likely: ${found.cause}`
     const message = `could not ${verb} ${unit}.service ${outcomeText}`
     const cause = detail === undefined ? message : `${message}\n  ${detail}`
-    throw new ModuleFailure(found.cause === null ? cause : { cause }, { ...found })
+    throw new ModuleFailure(found.cause === null ? cause : { cause }, { ...found }).coded('node-failed')
   },
   result: (args, state) => service.result!(asService(args), state),
 })

@@ -16,6 +16,7 @@
 
 - name: Report the failure
   fail:
+    code: node-failed
     msg: <%= k3s_failure %>
     remedies:
       - { text: To continue, repeat: true }

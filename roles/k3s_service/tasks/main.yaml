@@ -1,5 +1,6 @@
 - name: Check that no token is on the command line
   assert:
+    code: wrong-setting
     that: "!/--(agent-)?token[ =]/.test(k3s_args)"
     fail_msg: every user of the host can read the arguments of a command
     setting: "extra_<%= kube_is_server ? 'server' : 'agent' %>_args"

@@ -12,5 +12,5 @@
   register: k3s_watched_log
 
 - name: Check that k3s keeps running
-  fail: { msg: <%= k3s_unit %>.service ends after each start }
+  fail: { code: crash, msg: <%= k3s_unit %>.service ends after each start }
   when: k3s_watched_log.crashing === true

@@ -2,6 +2,7 @@
 
 - name: Refuse to stop the only server without permission
   assert:
+    code: needs-downtime
     that: k3s_sqlite_program.stdout !== ''
     fail_msg: <%= inventory_hostname %> stores its data in SQLite, and has no program that can copy it while k3s runs
     remedies:

@@ -1,9 +1,9 @@
 - name: Check the interval of the backups
-  fail: { problems: <%= k3s_schedule_problems %> }
+  fail: { code: wrong-setting, problems: <%= k3s_schedule_problems %> }
   when: k3s_schedule_problems.length > 0
 
 - name: Check that the command of the backups can run
-  fail: { problems: [<%= kubeCommandWithEtcd() %>] }
+  fail: { code: wrong-setting, problems: [<%= kubeCommandWithEtcd() %>] }
   when: k3s_backup_command !== null && k3s_has_etcd
 
 - name: Check that the server can run the timer
@@ -11,6 +11,7 @@
   block:
     - name: Check for systemd
       assert:
+        code: unfit-host
         that: facts.init === 'systemd'
         setting: cluster_backup_interval
         fail_msg: scheduled backups of SQLite need systemd, which <%= inventory_hostname %> lacks
@@ -20,6 +21,7 @@
 
     - name: Check for sqlite3 or Python
       assert:
+        code: unfit-host
         that: k3s_sqlite_program.stdout !== ''
         setting: cluster_backup_interval
         fail_msg: scheduled backups of SQLite need sqlite3 or Python, which <%= inventory_hostname %> lacks

@@ -5,6 +5,7 @@
 
     - name: Check that the old token is refused
       assert:
+        code: rotation
         that: k3s_rotation_problem === null
         fail_msg: <%= inventory_hostname %> <%= k3s_rotation_problem ?? '' %>
         remedies:

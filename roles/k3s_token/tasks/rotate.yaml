@@ -8,12 +8,13 @@
 
 - name: Check the new token
   assert:
+    code: wrong-option
     that: k3s_token_wanted === null || /^[A-Za-z0-9._-]{16,}$/.test(String(k3s_token_wanted))
     fail_msg: the new token must have 16 or more letters, digits, dots, dashes and underscores, without the prefix K10…
     quiet: true
 
 - name: Refuse an empty token
-  fail: { problems: "<%= k3sServersWithoutToken([inventory_hostname], hostvars) %>" }
+  fail: { code: token, problems: "<%= k3sServersWithoutToken([inventory_hostname], hostvars) %>" }
   when: k3sServersWithoutToken([inventory_hostname], hostvars).length > 0
 
 - name: Read the current token

@@ -87,9 +87,9 @@ export const k3sUpgradeCheckModule = defineControl({
     })
     const all = new Map([...problems, ...found.problems].map((problem) => [problemText(problem), problem]))
     if (all.size > 0)
-      throw new ModuleFailure([...all.values()], { problems: [...all.keys()] }).concluding(
-        'No host was touched',
-      )
+      throw new ModuleFailure([...all.values()], { problems: [...all.keys()] })
+        .coded('unsupported-change')
+        .concluding('No host was touched')
     return { fields: { warnings: found.warnings } }
   },
 })

@@ -3,7 +3,7 @@
   register: k3s_components
 
 - name: Refuse to lose objects with a component
-  fail: { msg: <%= k3s_component_plan.refusal %> }
+  fail: { code: data-loss, msg: <%= k3s_component_plan.refusal %> }
   run_once: true
   any_errors_fatal: true
   when: k3s_component_plan.refusal !== null

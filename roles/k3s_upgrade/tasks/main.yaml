@@ -20,6 +20,7 @@
 
 - name: Refuse to upgrade during a restore
   assert:
+    code: restore
     that: facts.k3s.restoring !== true
     fail_msg: a restore is unfinished on <%= inventory_hostname %>
     remedies:

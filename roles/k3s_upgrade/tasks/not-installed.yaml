@@ -1,6 +1,7 @@
 # An upgrade never adds hosts to the cluster.
 - name: Refuse a server without k3s
   fail:
+    code: not-installed
     msg: k3s is not installed on the server <%= inventory_hostname %>. Nothing was changed
     remedies:
       - { text: "Remove it from the inventory, or add it", command: cluster }

@@ -12,7 +12,7 @@
   register: k3s_tokens
 
 - name: Refuse an empty token
-  fail: { problems: "<%= k3sEmptyTokens(k3s_settings_host, k3s_tokens) %>" }
+  fail: { code: token, problems: "<%= k3sEmptyTokens(k3s_settings_host, k3s_tokens) %>" }
   when: k3sEmptyTokens(k3s_settings_host, k3s_tokens).length > 0
   run_once: true
 

@@ -4,6 +4,7 @@
   block:
     - name: Check that a snapshot can be taken
       assert:
+        code: no-snapshot
         that: k3s_snapshot_host !== null
         fail_msg: an upgrade begins with a snapshot, but no server of this run is a running etcd member. No node was upgraded
         remedies:

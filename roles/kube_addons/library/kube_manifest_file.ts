@@ -92,7 +92,7 @@ async function compare(
         `k3s would delete ${removed.map(labelOf).join(', ')} unchecked, because its API server is unreachable`,
         `Leave them in ${name} until it does`,
       ),
-    )
+    ).coded('objects-refused')
   }
   await readMore(client, cluster, [...added, ...removed])
   const live = (some: KubeObject[]): KubeObject[] => some.flatMap((object) => cluster.get(object) ?? [])
@@ -123,14 +123,17 @@ export const kubeManifestFile = defineModule({
     const { path: file, src = file, content } = args
     const { stdout, truncated } = await host.query(script({ file }))
     if (truncated)
-      throw new ModuleFailure(refusal(`${file} is too large to read`, 'Split it into files of up to 10 MiB'))
+      throw new ModuleFailure(
+        refusal(`${file} is too large to read`, 'Split it into files of up to 10 MiB'),
+      ).coded('objects-refused')
     const stored = String(stdout)
     if (content === undefined) return { former: parse(file, stored) }
     refuseCiphertext(src, content)
     const objects = parse(src, content)
     if (stored === content) return { former: objects, objects }
     const former = parse(file, stored, [])
-    if (content.trim() === '' && former.length > 0) throw new ModuleFailure(emptiedProblem(src))
+    if (content.trim() === '' && former.length > 0)
+      throw new ModuleFailure(emptiedProblem(src)).coded('objects-refused')
     const edited = editedObjects(src, former.length > 0 ? stored : '', content).map(labelOf)
     return {
       ...(await compare(clientOf(host, args), src, former, objects)),

@@ -139,7 +139,8 @@ export const kubeObjects = defineModule({
     if (!planned) return undefined
     const { plan, forecast } = planned
     const problems = [...plan.refusals, ...approvalProblems(args, inputs, planned)]
-    if (problems.length > 0) throw new ModuleFailure(problems).concluding('No object was changed')
+    if (problems.length > 0)
+      throw new ModuleFailure(problems).coded('objects-refused').concluding('No object was changed')
     if (objects.length === 0 && !plan.changesRecord)
       return plan.charts.length > 0
         ? { summary: ['wait for the packaged charts'], waits: 'time', data: planned }

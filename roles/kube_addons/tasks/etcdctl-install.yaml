@@ -29,6 +29,7 @@
 
     - name: Check the archive
       assert:
+        code: release-files
         that: k3sEtcdctlIsGood({ k3s_etcdctl_archive_stat, k3s_etcdctl_source_dir, k3s_etcdctl_name })
         fail_msg: <%= k3s_etcdctl_source_dir %> has no <%= k3s_etcdctl_name %>.tar.gz that matches the checksum in SHA256SUMS
         remedies: ['Download that archive and SHA256SUMS of the same version of etcd into the directory']

@@ -1,5 +1,5 @@
 - name: Check the requested objects
-  fail: { problems: <%= k3s_addons_problems.flat() %> }
+  fail: { code: wrong-setting, problems: <%= k3s_addons_problems.flat() %> }
   run_once: true
   when: k3s_addons_problems.flat().length > 0
 
@@ -14,6 +14,7 @@
 
 - name: Check the checksums of the manifests
   assert:
+    code: checksum
     that: k3s_addons_checksum_mismatches.length === 0
     fail_msg: "the SHA-256 checksum does not match: <%= k3s_addons_checksum_mismatches.join(', ') %>. Nothing was applied"
     setting: cluster_manifests
@@ -81,7 +82,7 @@
       register: k3s_addons
   always:
     - name: Check that all objects and charts are applied
-      fail: { problems: <%= k3s_addons.problems %> }
+      fail: { code: objects-failed, problems: <%= k3s_addons.problems %> }
       run_once: true
       when: vars.k3s_addons?.error !== undefined
 

@@ -2,6 +2,7 @@
 
 - name: Check that the host is a server
   assert:
+    code: not-adoptable
     that: kubeServerProblem(inventory_hostname, kube_installation) === null
     fail_msg: <%= kubeServerProblem(inventory_hostname, kube_installation) ?? '' %>
     quiet: true

@@ -75,11 +75,13 @@ export const kubeDefragment = defineModule({
           status ? 'etcd has no leader' : `etcd is unreachable: ${output.trim().split('\n').at(-1)}`,
           findCause,
         ),
-      )
+      ).coded('etcd')
     // The member writes a second file, with the data that is left after the compaction.
     const [problem] = spaceProblems(parseDisks(output), { [args.datastore]: status.usedKib })
     if (problem)
-      throw new ModuleFailure(refusal(`not enough disk space to defragment etcd: ${problem}`, freeSpace))
+      throw new ModuleFailure(
+        refusal(`not enough disk space to defragment etcd: ${problem}`, freeSpace),
+      ).coded('disk')
     return status
   },
   diff: (_args, { sizeKib, revision }) => ({
@@ -92,7 +94,7 @@ export const kubeDefragment = defineModule({
       const { code, stdout } = await host.run(script)
       const text = outputText(stdout).trim()
       if (code === 0 || tolerated?.test(text)) return text
-      throw new ModuleFailure(refusal(`etcd refused ${route}: ${text}`, findCause))
+      throw new ModuleFailure(refusal(`etcd refused ${route}: ${text}`, findCause)).coded('etcd')
     }
     const spaceAlarms = async (): Promise<{ alarm: string }[]> => {
       const { alarms = [] } = JSON.parse(/^\{.*/m.exec(await request('maintenance/alarm', {}))![0])
@@ -112,6 +114,6 @@ export const kubeDefragment = defineModule({
         text: 'Raise quota-backend-bytes in the settings of etcd on each server, restart etcd, and repeat the command',
         repeat: true,
       }),
-    )
+    ).coded('etcd-space')
   },
 })

@@ -39,7 +39,7 @@ export const kubeSpace = defineModule({
       kib[path] = (kib[path] ?? marginKib) + mb * 1024 + copies * dataKib
     const problems = spaceProblems(parseDisks(output), kib)
     if (problems.length === 0) return {}
-    throw new ModuleFailure(refusal(`not enough disk space: ${problems.join('; ')}`, freeSpace))
+    throw new ModuleFailure(refusal(`not enough disk space: ${problems.join('; ')}`, freeSpace)).coded('disk')
   },
   neverChanges: true,
   diff: () => undefined,

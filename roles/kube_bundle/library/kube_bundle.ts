@@ -59,6 +59,6 @@ function writePrivate(dest: string, content: Buffer): void {
         `cannot write ${dest} (${code})`,
         `Give ${optionText('bundle', 'FILE')} a directory that you can write to`,
       ),
-    )
+    ).coded('local-file')
   }
 }

@@ -1,4 +1,4 @@
-import { hostList, optionText, type Reason, refusal } from 'tsplay/kit'
+import { hostList, optionText, type Reason, refusal, withCode } from 'tsplay/kit'
 import type { ClusterNode } from './cluster-view.js'
 
 /** Returns the number of healthy members that etcd needs for a quorum. */
@@ -34,12 +34,15 @@ export function removalProblem(stay: readonly Member[], force: boolean): Reason 
   const lost = healthy.length < quorum
   if (!lost && (unhealthy.length === 0 || force)) return undefined
   const down = unhealthy.map(({ name }) => name).join(', ')
-  return refusal(
-    `${healthy.length} of ${all.length} etcd members would work, and ${quorum} are needed; not working: ${down}`,
-    lost
-      ? 'The cluster would stop, so no option overrides this'
-      : `The next failure would stop the cluster; to continue anyway, add ${optionText('force')}`,
-    `Repair or remove ${down} first`,
+  return withCode(
+    lost ? 'member-down' : 'fragile-quorum',
+    refusal(
+      `${healthy.length} of ${all.length} etcd members would work, and ${quorum} are needed; not working: ${down}`,
+      lost
+        ? 'The cluster would stop, so no option overrides this'
+        : `The next failure would stop the cluster; to continue anyway, add ${optionText('force')}`,
+      `Repair or remove ${down} first`,
+    ),
   )
 }
 

@@ -12,6 +12,7 @@
 
 - name: Check the replicas of CoreDNS
   assert:
+    code: cluster-dns
     that: kube_dns_plan.stages.includes(kube_dns_stage)
     fail_msg: "CoreDNS is not <%= kube_dns_stage %>: <%= kube_dns_read.stderr || 'see kubectl describe pods --namespace kube-system' %>"
     remedies:

@@ -57,7 +57,7 @@ export const k3sKubeconfigModule = defineControl({
     try {
       return { fields: { ...addCluster(present, { ...access, formerCas, inventory }) } }
     } catch (error) {
-      throw new ModuleFailure([(error as Error).message])
+      throw new ModuleFailure([(error as Error).message]).coded('local-file')
     }
   },
 })

@@ -1,5 +1,5 @@
 - name: Check that the kubeconfig can be printed
-  fail: { msg: only tsplay kubeconfig --print writes the kubeconfig to standard output }
+  fail: { code: wrong-option, msg: only tsplay kubeconfig --print writes the kubeconfig to standard output }
   when: "!vars.tsplay_result"
 
 - name: Print the kubeconfig

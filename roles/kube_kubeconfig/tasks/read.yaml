@@ -16,6 +16,7 @@
 
     - name: Check that the file is a kubeconfig
       assert:
+        code: local-file
         that: k3s_kubeconfig_problem === null
         fail_msg: "<%= k3s_kubeconfig_path %> is not a kubeconfig, so it is left alone: <%= k3s_kubeconfig_problem ?? '' %>"
         setting: kubeconfig

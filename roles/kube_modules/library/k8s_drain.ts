@@ -115,7 +115,7 @@ export const k8sDrain = defineModule({
       if (host.isInterrupted?.())
         throw new ModuleFailure([
           `interrupted; not evicted: ${eviction.pods.slice(at).map(podName).join(', ')}`,
-        ])
+        ]).coded('interrupted')
       await evict(client, pod, args.delete_options)
     }
     const remaining = (await waitForRemoval(client, args, eviction.pods)).map(podName)

@@ -17,6 +17,7 @@
 
     - name: Check that pods are reachable across nodes
       assert:
+        code: pod-network
         that: kube_network_result.problem === null
         fail_msg: <%= kube_network_result.problem ?? '' %>
         remedies: [{ text: Then try again, repeat: true }]

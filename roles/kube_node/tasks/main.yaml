@@ -4,6 +4,7 @@
 
 - name: Check that a server answers
   fail:
+    code: api
     msg: "no API server is reachable: <%= Object.values(kube_answer_errors).join('; ') %>"
     remedies:
       - { text: Find the cause, command: status }

@@ -1,6 +1,7 @@
 # Sets the fact kube_patch, which makes reboot.yaml install the updates on each node.
 - name: Check the package manager
   assert:
+    code: unfit-host
     that: "['apt', 'dnf', 'yum'].includes(facts.package_manager)"
     fail_msg: patching needs apt, dnf or yum
     remedies:

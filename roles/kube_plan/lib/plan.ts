@@ -1,4 +1,12 @@
-import { asProblem, optionText, problemText, type Reason, refusal } from 'tsplay/kit'
+import {
+  asProblem,
+  optionText,
+  problemText,
+  type Reason,
+  refusal,
+  withCode,
+  withDefaultCode,
+} from 'tsplay/kit'
 import type { Request } from 'tsplay/roles/kube_state/lib/request.js'
 import type { Spec } from 'tsplay/roles/kube_state/lib/spec.js'
 import type { State } from 'tsplay/roles/kube_state/lib/state.js'
@@ -55,15 +63,15 @@ export function planOf(spec: Spec, state: State, request: Request): Plan {
   const volumes = volumeLosses(cluster, request)
   const reset = resetProblems(cluster, request)
   const problems = [
-    ...limitProblems(cluster, request),
-    ...ownershipProblems(cluster, request),
-    ...roleProblems(cluster, request),
+    ...withDefaultCode('wrong-setting', limitProblems(cluster, request)),
+    ...withDefaultCode('foreign', ownershipProblems(cluster, request)),
+    ...withDefaultCode('wrong-role', roleProblems(cluster, request)),
     ...joinProblems(cluster, request),
-    ...addressProblems(cluster, request),
+    ...withDefaultCode('address', addressProblems(cluster, request)),
     ...restoreProblems(state, request),
-    ...tokenProblems(state, request),
-    ...releaseProblems(cluster, request),
-    ...skippedProblems(cluster, request),
+    ...withDefaultCode('token', tokenProblems(state, request)),
+    ...withDefaultCode('version-skew', releaseProblems(cluster, request)),
+    ...withDefaultCode('needs-host', skippedProblems(cluster, request)),
     ...restartProblems(cluster, batches),
     ...removalProblems(cluster, request),
     ...volumes.problems,
@@ -73,10 +81,13 @@ export function planOf(spec: Spec, state: State, request: Request): Plan {
       : reset
           .map(asProblem)
           .map(({ cause, remedies = [] }) =>
-            refusal(
-              cause,
-              `${optionText('force')} resets the hosts anyway, and deletes their data`,
-              ...remedies,
+            withCode(
+              'unsafe-reset',
+              refusal(
+                cause,
+                `${optionText('force')} resets the hosts anyway, and deletes their data`,
+                ...remedies,
+              ),
             ),
           )),
   ]

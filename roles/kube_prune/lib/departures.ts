@@ -1,4 +1,4 @@
-import { commandText, type Reason, wrongSetting } from 'tsplay/kit'
+import { commandText, type Reason, withCode, wrongSetting } from 'tsplay/kit'
 import type { ClusterNode } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
 import type { InventoryHost } from 'tsplay/roles/kube_cluster/lib/host-match.js'
 import { type Login, readRecord } from 'tsplay/roles/kube_cluster/lib/node-record.js'
@@ -41,14 +41,17 @@ function clusterProblems({ nodes, cluster }: DepartureRequest): Reason[] {
   return recorded.length === 0 || recorded.includes(cluster)
     ? []
     : [
-        wrongSetting(
-          { setting: 'cluster_context', path: [cluster] },
-          `the servers belong to the cluster ${recorded[0]}, but the inventory is for ${cluster} (cluster_context)`,
-          'To rename the cluster, run the playbook cluster.yaml once',
-          {
-            text: 'Otherwise correct the addresses of the servers, or the name',
-            lines: [`cluster_context: ${recorded[0]}`],
-          },
+        withCode(
+          'wrong-setting',
+          wrongSetting(
+            { setting: 'cluster_context', path: [cluster] },
+            `the servers belong to the cluster ${recorded[0]}, but the inventory is for ${cluster} (cluster_context)`,
+            'To rename the cluster, run the playbook cluster.yaml once',
+            {
+              text: 'Otherwise correct the addresses of the servers, or the name',
+              lines: [`cluster_context: ${recorded[0]}`],
+            },
+          ),
         ),
       ]
 }

@@ -37,7 +37,8 @@ export const kubeDepartures = defineControl({
     const members = nodes.flatMap(({ host }) => host ?? [])
     const surplus = beyondSize(sizes, groups, members, lossCounter(volumes, nodes))
     const { problems, warnings, ...found } = planDepartures({ ...request, nodes, surplus })
-    if (problems.length > 0) throw new ModuleFailure(problems).concluding('Nothing was changed')
+    if (problems.length > 0)
+      throw new ModuleFailure(problems).coded('unidentified-host').concluding('Nothing was changed')
     const isDown = answers.length === 0 && request.hosts.some(({ identity }) => identity?.joined)
     const unknown =
       'no API server is reachable, so no node is removed: repeat the command once the cluster runs'

@@ -3,6 +3,7 @@
 
 - name: Check that the cluster is up and the node is registered
   assert:
+    code: "<%= kube_api_host === null ? 'api' : 'unregistered' %>"
     that: kube_api_host !== null && (kube_known_node !== null || !kube_is_node || kube_installed.role === null)
     fail_msg: "<%= kube_api_host === null ? kube_no_answer : 'the cluster has no node ' + kube_node_name %>"
     remedies:

@@ -1,4 +1,4 @@
-import { commandText, problemText, type Reason, refusal } from 'tsplay/kit'
+import { commandText, problemText, type Reason, refusal, withCode } from 'tsplay/kit'
 import type { ClusterView, InventoryHost } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
 import { membersOf, quorumOf } from 'tsplay/roles/kube_cluster/lib/quorum.js'
 import { findLeaving, type LeavingNode } from './leaving.js'
@@ -37,9 +37,12 @@ export function planRemoval(request: RemovalRequest): { plan: RemovalPlan } | { 
   const servers = leave.filter(({ server }) => server).map(({ name }) => name)
   if (servers.length > 0 && answering.length > 0 && !stay.some(({ server }) => server))
     return {
-      problem: refusal(
-        `${servers.join(', ')} ${servers.length > 1 ? 'are the last servers' : 'is the last server'}`,
-        `${commandText('reset')} removes the whole cluster, with its data`,
+      problem: withCode(
+        'last-server',
+        refusal(
+          `${servers.join(', ')} ${servers.length > 1 ? 'are the last servers' : 'is the last server'}`,
+          `${commandText('reset')} removes the whole cluster, with its data`,
+        ),
       ),
     }
   if (apiHost === undefined) {
@@ -47,11 +50,14 @@ export function planRemoval(request: RemovalRequest): { plan: RemovalPlan } | { 
       ({ name, server }) => server && !leave.some(({ host }) => host === name),
     )
     return {
-      problem: refusal(
-        `none of the remaining API servers is reachable (${remainingServers.map(({ name }) => withReason(name, errors)).join(', ')}), and nodes can only be removed while ` +
-          'a majority of the servers works',
-        `If they are lost, see ${commandText('restore')}`,
-        { text: 'Otherwise start them', command: 'cluster' },
+      problem: withCode(
+        'api',
+        refusal(
+          `none of the remaining API servers is reachable (${remainingServers.map(({ name }) => withReason(name, errors)).join(', ')}), and nodes can only be removed while ` +
+            'a majority of the servers works',
+          `If they are lost, see ${commandText('restore')}`,
+          { text: 'Otherwise start them', command: 'cluster' },
+        ),
       ),
     }
   }

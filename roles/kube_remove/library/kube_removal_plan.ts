@@ -29,7 +29,8 @@ export const kubeRemovalPlanModule = defineControl({
   run({ answers, ...request }) {
     const view = viewOf(answers, request.hosts)
     const found = planRemoval({ ...view, ...request })
-    if ('problem' in found) throw new ModuleFailure(found.problem).concluding('Nothing was changed')
+    if ('problem' in found)
+      throw new ModuleFailure(found.problem).coded('wrong-node').concluding('Nothing was changed')
     const { apiHost, leave, stopFirst } = found.plan
     return { fields: { api_host: apiHost, leave, stop_first: stopFirst, ...view } }
   },

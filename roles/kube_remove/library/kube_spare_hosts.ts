@@ -34,7 +34,7 @@ export const kubeSpareHostsModule = defineControl({
   run({ answers, hosts, groups, sizes, installed }) {
     const agents = hosts.filter(({ server }) => !server).map(({ name }) => name)
     const problem = sizesProblem(sizes, { groups, agents, pool: null, replicas: null })
-    if (problem !== undefined) throw new ModuleFailure(problem)
+    if (problem !== undefined) throw new ModuleFailure(problem).coded('wrong-setting')
     const view = viewOf(answers, hosts)
     const nodes = view.nodes.flatMap(({ host }) => host ?? [])
     const surplus =

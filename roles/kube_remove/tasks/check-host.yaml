@@ -12,6 +12,7 @@
 
 - name: Check that the installation belongs to the node
   fail:
+    code: foreign
     msg: <%= kube_owner.reason %>. Nothing was changed
     remedies:
       - Remove it from the inventory, and name the node
@@ -27,6 +28,7 @@
 
 - name: Check that the service can be stopped
   assert:
+    code: unstoppable-node
     that: "!kubeIsUnstoppable(kube_leaving_node, vars.kube_leaving_facts, vars.kube_leaving_down) || cluster_remove_force"
     fail_msg: "<%= inventory_hostname %> cannot be reached, but its node was Ready when last seen: <%= kube_distribution %> would keep running there and join again. Nothing was changed"
     remedies:

@@ -1,5 +1,6 @@
 - name: Check that all nodes were removed
   assert:
+    code: not-removed
     that: kube_not_removed.length === 0
     fail_msg: "these nodes were not removed and still work: <%= kube_not_removed.join('; ') %>"
     remedies:

@@ -9,6 +9,7 @@
 
 - name: Check that the plan has the change
   fail:
+    code: stale-plan
     msg: <%= inventory_hostname %> needs a change that the plan does not have, so it was left alone
     remedies:
       - { text: Plan again, repeat: true }

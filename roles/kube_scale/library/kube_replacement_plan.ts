@@ -38,7 +38,9 @@ export const kubeReplacementPlanModule = defineControl({
   readOnly: true,
   run({ answers, errors, hosts, server_group: serverGroup, active, joined, ...request }) {
     const planError = (problem: Reason) =>
-      new ModuleFailure(problem).concluding(joined ? 'No node was removed' : 'Nothing was changed')
+      new ModuleFailure(problem)
+        .coded('pool')
+        .concluding(joined ? 'No node was removed' : 'Nothing was changed')
     const servers = hosts.filter(({ server }) => server).map(({ name }) => name)
     const agents = hosts.filter(({ server }) => !server).map(({ name }) => name)
     const pool = dividePool({ ...request, serverGroup, servers, agents })

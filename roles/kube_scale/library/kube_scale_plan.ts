@@ -155,4 +155,5 @@ const sizeWarning = (sizes: PoolSizes): Problem => ({
   remedies: [{ text: 'To keep this size, set in the inventory', lines: [sizesLine(sizes)] }],
 })
 
-const planError = (problem: Reason) => new ModuleFailure(problem).concluding('Nothing was changed')
+const planError = (problem: Reason) =>
+  new ModuleFailure(problem).coded('pool').concluding('Nothing was changed')

@@ -17,6 +17,7 @@
 
 - name: Check that the joining hosts are nodes
   fail:
+    code: unregistered
     msg: the cluster has no node of <%= kube_scale_missing.join(', ') %>
     remedies:
       - { text: Join them, command: cluster }

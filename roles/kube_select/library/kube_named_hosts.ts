@@ -25,7 +25,8 @@ export const kubeNamedHostsModule = defineControl({
     const { nodes } = viewOf(answers, hosts)
     const found = names.map((each) => namedHost(each, { nodes, hosts, etcdHosts, active }))
     const problems = found.flatMap((each) => (typeof each === 'string' ? [] : [each.problem]))
-    if (problems.length > 0) throw new ModuleFailure(problems).concluding('Nothing was changed')
+    if (problems.length > 0)
+      throw new ModuleFailure(problems).coded('wrong-node').concluding('Nothing was changed')
     return { fields: { hosts: found.filter((each) => typeof each === 'string') } }
   },
 })

@@ -37,7 +37,8 @@ export const kubeAbsences = defineControl({
     }
     const agents = absencesOf(spec, state, request)
     const problems = skipProblems(state, agents, request)
-    if (problems.length > 0) throw new ModuleFailure(problems).concluding('Nothing was changed')
+    if (problems.length > 0)
+      throw new ModuleFailure(problems).coded('needs-host').concluding('Nothing was changed')
     const skipped = agents.filter((agent) => agent.skipped !== null)
     return {
       fields: {

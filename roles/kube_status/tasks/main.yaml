@@ -112,6 +112,7 @@
 
 - name: Check that there are no problems
   assert:
+    code: unhealthy
     that: kube_status_result.status.problems.length === 0
     fail_msg: "<%= vars.tsplay_result ? 'the cluster has problems' : kube_status_result.status.problems.join('; ') %>"
     quiet: true

@@ -3,6 +3,7 @@
 
 - name: Check that a server answers
   assert:
+    code: api
     that: kube_answering.length > 0
     fail_msg: no API server is reachable<%= vars.kube_answer_needed ?? '' %>
     remedies:

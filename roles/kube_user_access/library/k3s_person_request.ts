@@ -27,7 +27,7 @@ export const k3sPersonRequestModule = defineControl({
   readOnly: true,
   run(options) {
     const problems = optionProblems(options)
-    if (problems.length > 0) throw new ModuleFailure(problems)
+    if (problems.length > 0) throw new ModuleFailure(problems).coded('wrong-option')
     return { fields: { request: userRequest(options), warnings: optionWarnings(options) } }
   },
 })

@@ -47,6 +47,7 @@
 
     - name: Check that the certificate was issued
       assert:
+        code: user-access
         that: k3s_person_signed.stdout !== ''
         fail_msg: the cluster has not signed the request in time, so no access was given
         remedies: [{ text: Check kube-controller-manager, command: status }]

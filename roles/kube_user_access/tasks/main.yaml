@@ -12,6 +12,7 @@
 
 - name: Check that the role and the namespace exist
   assert:
+    code: wrong-option
     that: k3s_person_plan.problems.length === 0
     fail_msg: <%= k3s_person_plan.problems.join('; ') %>. Nothing was changed
     quiet: true
@@ -38,6 +39,7 @@
 
 - name: Check that no access remains
   assert:
+    code: user-access
     that: k3s_person_plan.access.length === 0
     fail_msg: >-
       <%= k3s_person.user %> keeps access<%= k3s_person_scope %>: <%= k3s_person_plan.access.join(', ') %>. <%= k3s_person_validity %>.

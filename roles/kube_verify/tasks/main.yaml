@@ -15,6 +15,7 @@
 
     - name: Check that an earlier test made the namespace
       assert:
+        code: wrong-setting
         that: kube_verify_found.stdout === '' || fromJson(kube_verify_found.stdout).metadata.labels?.['tsplay.dev/verify'] === 'true'
         fail_msg: the namespace <%= cluster_verify_namespace %> exists, and the test would delete it
         setting: cluster_verify_namespace
@@ -48,6 +49,7 @@
 
 - name: Check that all tests passed
   assert:
+    code: test-failed
     that: kube_verify_plan.problems.length === 0
     fail_msg: <%= kube_verify_plan.problems.join('; ') %>
     remedies:

@@ -1,5 +1,5 @@
 import { z } from 'tsplay'
-import { bool, optionText, type Problem, problemText, refusal, text } from 'tsplay/kit'
+import { bool, optionText, type Problem, problemText, refusal, text, withCode } from 'tsplay/kit'
 import type { Volume } from './volumes.js'
 
 export const volumesArgument = z
@@ -41,10 +41,13 @@ export function lossRefusal(lost: readonly Volume[], cause = ''): Problem {
   const advice = lost.some(({ kind }) => kind === 'longhorn')
     ? 'Move or delete them first; Longhorn moves the replicas of a node with evictionRequested'
     : 'Move or delete them first'
-  return refusal(
-    `${cause}these volumes would be lost: ${lost.map(describeVolume).join(', ')}`,
-    advice,
-    `To accept the loss, add ${optionText('discard_volumes')}`,
+  return withCode(
+    'volume-loss',
+    refusal(
+      `${cause}these volumes would be lost: ${lost.map(describeVolume).join(', ')}`,
+      advice,
+      `To accept the loss, add ${optionText('discard_volumes')}`,
+    ),
   )
 }
 

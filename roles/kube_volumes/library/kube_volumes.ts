@@ -92,7 +92,7 @@ export const kubeVolumes = defineModule({
           text: 'Repair Longhorn, until this lists them',
           lines: ['kubectl get replicas.longhorn.io -A'],
         }),
-      )
+      ).coded('unknown-volumes')
     const nodes = outputLines(nodeList).map(parseNode)
     return {
       volumes: volumesOf(volumes, itemsOf<Replica>(replicas), nodes),

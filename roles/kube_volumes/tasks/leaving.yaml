@@ -2,7 +2,7 @@
   when: "!toBool(vars.discard_volumes ?? false)"
 
 - name: Check that no volume is lost
-  fail: { msg: "<%= kube_volume_loss %>. No node was removed" }
+  fail: { code: volume-loss, msg: "<%= kube_volume_loss %>. No node was removed" }
   vars: { kube_volume_loss: "<%= kubeVolumeLoss(kube_volume_list.volumes ?? [], kube_volumes_leaving) %>" }
   run_once: true
   when: kube_volume_loss !== null

@@ -14,6 +14,7 @@
 
     - name: Check that CoreDNS runs
       assert:
+        code: cluster-dns
         that: kubeadm_dns.rc === 0
         fail_msg: "no pod of CoreDNS runs after <%= kubeadm_timeout %> s: <%= kubeadm_dns.stderr || 'see kubectl describe pods --namespace kube-system' %>"
         quiet: true

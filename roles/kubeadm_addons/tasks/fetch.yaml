@@ -10,6 +10,7 @@
 
 - name: Validate the pod network manifest
   assert:
+    code: wrong-setting
     that: kubeadmNetworkObjects(kubeadm_manifest_text, kubeadm_pod_subnet).length > 0
     quiet: true
   run_once: true

@@ -27,7 +27,7 @@ export const kubeadmAdoption = defineControl({
   run(args) {
     const request = args as unknown as AdoptionRequest
     const refusal = refusalOf(request)
-    if (refusal !== null) throw new ModuleFailure(refusal)
+    if (refusal !== null) throw new ModuleFailure(refusal).coded('settings-loss')
     return {
       fields: {
         states: Object.fromEntries(request.candidates.map((each) => [each.host, adoptedState(each)])),

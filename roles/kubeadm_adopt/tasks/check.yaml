@@ -1,6 +1,7 @@
 # Checks the nodes that tsplay has not configured, and sets kubeadm_adoption. It needs the survey.
 - name: Check that a server answers
   assert:
+    code: api
     that: kube_answering.length > 0
     fail_msg: tsplay has not configured this node, and can read its settings only while an API server is reachable. Nothing was changed
     remedies:

@@ -7,6 +7,7 @@
 
 - name: Check that a server has the backup
   assert:
+    code: missing-backup
     that: kubeadm_chosen_backup.problem === null
     fail_msg: <%= kubeadm_chosen_backup.problem ?? '' %>. Nothing was changed
     quiet: true

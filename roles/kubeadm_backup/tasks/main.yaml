@@ -1,5 +1,6 @@
 - name: Refuse a backup without the keys
   assert:
+    code: unsupported
     that: toBool(vars.with_tls ?? true)
     fail_msg: <%= tsplayOption('with_tls', false) %> is only for k3s, because a backup of kubeadm cannot be restored without its keys
     setting: with_tls
@@ -8,6 +9,7 @@
 
 - name: Refuse to back up an external etcd
   assert:
+    code: unsupported
     that: kubeadm_has_etcd || kubeadm_has_etcd_hosts
     fail_msg: this cluster has an external etcd. Back it up with etcdctl, and also /etc/kubernetes/pki of a server
     quiet: true

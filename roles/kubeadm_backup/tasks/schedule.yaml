@@ -1,5 +1,5 @@
 - name: Check the interval of the backups
-  fail: { problems: <%= kubeadm_schedule_problems %> }
+  fail: { code: wrong-setting, problems: <%= kubeadm_schedule_problems %> }
   when: kubeadm_schedule_problems.length > 0
 
 - include_tasks: timer.yaml

@@ -4,6 +4,7 @@
 
 - name: Refuse an invalid schedule
   assert:
+    code: wrong-setting
     that: kubeadm_calendar.stdout === ''
     setting: kubeadm_backup_schedule
     fail_msg: "kubeadm_backup_schedule is not a systemd calendar event, such as daily: <%= kubeadm_calendar.stdout %>"

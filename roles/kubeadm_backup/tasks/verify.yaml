@@ -9,6 +9,7 @@
 
 - name: Check that the backup is complete
   assert:
+    code: unusable-backup
     that: kubeadm_damaged.length === 0
     remedies: [{ text: 'Make the backup again, or choose another one', command: backups }]
     fail_msg: "missing or damaged in <%= kubeadm_verified %>: <%= kubeadm_damaged.join(', ') %>"

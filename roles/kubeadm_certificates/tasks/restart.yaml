@@ -12,6 +12,7 @@
 
 - name: Check the dates of the certificates
   assert:
+    code: rotation
     that: kubeadm_old_certificates.length === 0
     fail_msg: >-
       these certificates were not renewed: <%= kubeadm_old_certificates.join(', ') %>. If the server lacks the keys of the CAs, set

@@ -9,6 +9,7 @@
 
 - name: Check that no certificate expires soon
   assert:
+    code: certificates
     that: kubeadm_expiry.short.length === 0
     fail_msg: <%= kubeadm_expiry.short.length %> certificates expire within <%= kubeadm_expiry_options.minDays %> days
     remedies: [{ text: 'Renew those of servers, and expired ones of kubelets', command: certificates, options: { rotate: true } }]

@@ -55,7 +55,9 @@ export const kubeadmDefaultAddress = pure(
       const address = candidate === input.api_vip ? link?.ipv4.find((each) => each !== candidate) : candidate
       if (link && address) return String(address)
     }
-    throw new ModuleFailure(refusal('the address of this node is unknown: set cluster_node_ip'))
+    throw new ModuleFailure(refusal('the address of this node is unknown: set cluster_node_ip')).coded(
+      'unknown-address',
+    )
   },
 )
 

@@ -5,6 +5,8 @@ import {
   type Reason,
   refusal,
   versionCompare,
+  withCode,
+  withDefaultCode,
   wrongSetting,
 } from 'tsplay/kit'
 import { minorOfEtcd, missedEtcdStep } from 'tsplay/roles/kube_cluster/lib/etcd.js'
@@ -23,16 +25,22 @@ function clusterProblems({ hosts, servers, mode }: PlanRequest, plan: Plan): Rea
     const excluded = allServersProblems('a new cluster', servers, run)
     if (excluded.length > 0 || nodes.length === 0) return excluded
     return [
-      `no server has a cluster, but ${hostList(nodes)} joined one: run ${commandText('restore')} with a backup, or ${commandText('reset')} to delete its data`,
+      withCode(
+        'servers-lost',
+        `no server has a cluster, but ${hostList(nodes)} joined one: run ${commandText('restore')} with a backup, or ${commandText('reset')} to delete its data`,
+      ),
     ]
   }
   const foreign = hosts.filter(({ server, facts }) => server && facts.foreign).map(({ host }) => host)
   if (mode === 'scale' && plan.join_servers.length > 0 && foreign.length > 0)
     return [
-      refusal(`a new server needs the settings of ${foreign.join(', ')}, which tsplay has not configured`, {
-        text: 'Adopt the cluster',
-        command: 'cluster',
-      }),
+      withCode(
+        'not-adopted',
+        refusal(`a new server needs the settings of ${foreign.join(', ')}, which tsplay has not configured`, {
+          text: 'Adopt the cluster',
+          command: 'cluster',
+        }),
+      ),
     ]
   const changesAll = plan.upgrade.length + plan.upload.length > 0
   const needsApi = mode !== 'cluster' || plan.upgrade.length + joiners(plan).length > 0
@@ -40,10 +48,13 @@ function clusterProblems({ hosts, servers, mode }: PlanRequest, plan: Plan): Rea
     ...(changesAll ? allServersProblems('this change', servers, run) : []),
     ...(needsApi && plan.answer === null
       ? [
-          refusal(
-            'no API server is reachable, so no host can join or be upgraded',
-            `${commandText('cluster')} with --limit for the existing servers repairs their settings`,
-            { text: 'Find the cause', command: 'status' },
+          withCode(
+            'api',
+            refusal(
+              'no API server is reachable, so no host can join or be upgraded',
+              `${commandText('cluster')} with --limit for the existing servers repairs their settings`,
+              { text: 'Find the cause', command: 'status' },
+            ),
           ),
         ]
       : []),
@@ -82,15 +93,18 @@ function identityProblems(plannedHost: PlannedHost, plan: Plan): Reason[] {
   const { host, name, addresses, facts } = plannedHost
   const { answer } = plan
   if (facts.state.begun === 'restore')
-    return [`${host}: a restore is unfinished: repeat ${commandText('restore')}`]
+    return [withCode('restore', `${host}: a restore is unfinished: repeat ${commandText('restore')}`)]
   if (answer === null) return []
   if (facts.ca !== null && facts.ca !== answer.ca && (facts.state.joined || facts.has_data))
     return [
-      refusal(`${host} belongs to another cluster, with another CA`, {
-        text: 'Correct its address, or reset it',
-        command: 'reset',
-        limit: host,
-      }),
+      withCode(
+        'foreign',
+        refusal(`${host} belongs to another cluster, with another CA`, {
+          text: 'Correct its address, or reset it',
+          command: 'reset',
+          limit: host,
+        }),
+      ),
     ]
   // kube_plan judges an empty host.
   if (!joiners(plan).includes(host) || facts.ca === null) return []
@@ -100,7 +114,10 @@ function identityProblems(plannedHost: PlannedHost, plan: Plan): Reason[] {
     answer.members.some((member) => member.name === name && member.healthy && isOther([member.address]))
   return isTaken
     ? [
-        `${host}: the cluster has a working node ${name} with another address: rename the host, or remove that node`,
+        withCode(
+          'namesake',
+          `${host}: the cluster has a working node ${name} with another address: rename the host, or remove that node`,
+        ),
       ]
     : []
 }
@@ -121,10 +138,12 @@ function driftProblems(host: PlannedHost, { force }: PlanRequest, plan: Plan): R
       ),
     ]
   if (force || (!isUpgraded && !plan.configure.includes(host.host))) return []
-  return host.facts.edited.map(
-    (file) =>
+  return host.facts.edited.map((file) =>
+    withCode(
+      'edited-manifest',
       `${host.host}: /etc/kubernetes/manifests/${file} was edited, and kubeadm would drop the edit. Compare it with /etc/kubernetes/tsplay/manifests/${file}, ` +
-      `move the edit to kubeadm_cluster_config or kubeadm_patches, and then run ${commandText('apply')}. ${optionText('force', true, 'apply')} drops the edit`,
+        `move the edit to kubeadm_cluster_config or kubeadm_patches, and then run ${commandText('apply')}. ${optionText('force', true, 'apply')} drops the edit`,
+    ),
   )
 }
 
@@ -168,14 +187,14 @@ function serverProblems({ hosts }: PlanRequest): string[] {
 /** Returns the reasons why a plan must not run. */
 export const planProblems = (request: PlanRequest, plan: Plan): Reason[] => [
   ...clusterProblems(request, plan),
-  ...serverProblems(request),
+  ...withDefaultCode('wrong-setting', serverProblems(request)),
   ...request.hosts.flatMap((host) => [
     ...immutableProblems(host),
     ...identityProblems(host, plan),
     ...driftProblems(host, request, plan),
     ...(request.mode === 'scale' ? [] : (host.facts.conflicts ?? [])).map((text) => `${host.host}: ${text}`),
   ]),
-  ...releaseProblems(request, plan),
+  ...withDefaultCode('version-skew', releaseProblems(request, plan)),
 ]
 
 /** Returns an error message if the members cannot move to the etcd version in `images`, otherwise null. */

@@ -30,7 +30,8 @@ export const kubeadmPlan = defineControl({
     const request = given as unknown as PlanRequest
     const plan = planCluster(request)
     const problems = planProblems(request, plan)
-    if (problems.length > 0) throw new ModuleFailure(problems).concluding('Nothing was changed')
+    if (problems.length > 0)
+      throw new ModuleFailure(problems).coded('unsupported-change').concluding('Nothing was changed')
     return { fields: { ...plan, phases: phasesOf(request.hosts, plan) } }
   },
 })

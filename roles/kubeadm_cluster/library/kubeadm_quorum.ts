@@ -21,7 +21,8 @@ export const kubeadmQuorum = defineModule({
   async probe(host, args) {
     const list = await readMembers(host, args.timeout)
     const problem = args.local && list.stopped ? undefined : spareProblem(list, args)
-    if (problem !== undefined) throw new ModuleFailure([`${args.name} cannot be changed now: ${problem}`])
+    if (problem !== undefined)
+      throw new ModuleFailure([`${args.name} cannot be changed now: ${problem}`]).coded('member-down')
     return {}
   },
   neverChanges: true,

@@ -1,5 +1,6 @@
 - name: Check that tsplay has configured the node
   assert:
+    code: not-adopted
     that: "!facts.kubeadm.foreign"
     fail_msg: tsplay has not configured this node. Nothing was changed
     remedies:

@@ -4,6 +4,7 @@
 
 - name: Check that the server being removed is not the API endpoint
   assert:
+    code: fixed-endpoint
     that: kubeadmLeavingEndpoint({ facts, kube_removal }) === null
     fail_msg: all nodes reach the API through <%= kubeadmLeavingEndpoint({ facts, kube_removal }) ?? '' %>, so it cannot leave. Nothing was changed
     setting: api_endpoint

@@ -1,5 +1,5 @@
 import { pure } from 'tsplay'
-import { commandText, sha256 } from 'tsplay/kit'
+import { commandText, type Problem, sha256, withCode } from 'tsplay/kit'
 import { serverUrl } from 'tsplay/roles/kube_cluster/lib/address.js'
 import type { Hosts, HostVars, Settings, TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { Change, Request } from 'tsplay/roles/kube_state/lib/request.js'
@@ -133,12 +133,14 @@ export const kubeadmEtcdRequest = pure(
 )
 
 /** Returns the reasons why no member may stop now. Takes the result of look.sh on an etcd host. */
-export const kubeadmEtcdHealthProblems = pure((host: string, { stdout = '' }: TaskResult): string[] => {
+export const kubeadmEtcdHealthProblems = pure((host: string, { stdout = '' }: TaskResult): Problem[] => {
   const { members } = parseLook(stdout)
   const down = members.length === 0 ? [host] : members.filter(({ healthy }) => !healthy).map(labelOf)
-  return down.map(
-    (name) =>
+  return down.map((name) =>
+    withCode(
+      'member-down',
       `the etcd member ${name} does not work: see ${commandText('status')}, and run ${commandText('cluster')}`,
+    ),
   )
 })
 

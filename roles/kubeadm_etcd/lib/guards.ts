@@ -1,4 +1,13 @@
-import { commandText, hostList, type Reason, refusal, versionCompare, wrongSetting } from 'tsplay/kit'
+import {
+  commandText,
+  hostList,
+  type Reason,
+  refusal,
+  versionCompare,
+  withCode,
+  withDefaultCode,
+  wrongSetting,
+} from 'tsplay/kit'
 import { minorOfEtcd, missedEtcdStep } from 'tsplay/roles/kube_cluster/lib/etcd.js'
 import { answerOf, hasMember, labelOf } from './look.js'
 import type { EtcdHost, EtcdPlan, EtcdRequest } from './types.js'
@@ -15,11 +24,14 @@ function reachProblems({ mode, hosts, servers }: EtcdRequest, plan: EtcdPlan): R
   return [
     ...(excluded!.length > 0
       ? [
-          refusal(
-            `etcd needs all its hosts and the servers, but --limit excludes ${list(excluded!)}`,
-            mode === 'reset'
-              ? 'To reset them too, leave out --limit'
-              : { text: 'Run it without --limit', repeat: true, limit: null },
+          withCode(
+            'limit',
+            refusal(
+              `etcd needs all its hosts and the servers, but --limit excludes ${list(excluded!)}`,
+              mode === 'reset'
+                ? 'To reset them too, leave out --limit'
+                : { text: 'Run it without --limit', repeat: true, limit: null },
+            ),
           ),
         ]
       : []),
@@ -101,9 +113,12 @@ function releaseProblems(hosts: readonly EtcdHost[], keepsData: boolean): Reason
   const next = wanted[0]!.slice(1)
   if (!/^\d+\.\d+\.\d+$/.test(next) || versionCompare(next, '3.5.0') < 0)
     return [
-      wrongSetting(
-        { setting: 'kubeadm_etcd_version', host: hosts[0]!.host },
-        `kubeadm_etcd_version ${wanted[0]} is not a version from v3.5.0 on`,
+      withCode(
+        'wrong-setting',
+        wrongSetting(
+          { setting: 'kubeadm_etcd_version', host: hosts[0]!.host },
+          `kubeadm_etcd_version ${wanted[0]} is not a version from v3.5.0 on`,
+        ),
       ),
     ]
   return (keepsData ? hosts.filter(hasMember) : []).flatMap(({ host, look }) => {
@@ -120,14 +135,14 @@ function releaseProblems(hosts: readonly EtcdHost[], keepsData: boolean): Reason
 /** Returns the reasons why a plan must not run. */
 export function etcdProblems(request: EtcdRequest, plan: EtcdPlan): Reason[] {
   const { mode, hosts, ownCa } = request
-  const reach = reachProblems(request, plan)
+  const reach = withDefaultCode('needs-host', reachProblems(request, plan))
   if (reach.length > 0 || !plan.active) return reach
-  const ownership = ownershipProblems(request, plan)
+  const ownership = withDefaultCode('unfit-host', ownershipProblems(request, plan))
   if (ownership.length > 0 || mode === 'reset') return ownership
   const lacksKey = plan.certified.length > 0 && plan.ca !== null && plan.keyHost === null && !ownCa
   return [
-    ...(mode === 'cluster' ? dataProblems(request, plan) : []),
-    ...(mode === 'renew' ? [] : releaseProblems(hosts, mode === 'cluster')),
+    ...(mode === 'cluster' ? withDefaultCode('etcd', dataProblems(request, plan)) : []),
+    ...(mode === 'renew' ? [] : withDefaultCode('version-skew', releaseProblems(hosts, mode === 'cluster'))),
     ...(mode === 'renew' && plan.ca === null
       ? [`no etcd host has a member: run ${commandText('cluster')}`]
       : []),

@@ -23,7 +23,8 @@ export const kubeadmEtcdPlan = defineControl({
     const request = { mode, ...survey, ownCa }
     const plan = planEtcd(request)
     const problems = etcdProblems(request, plan)
-    if (problems.length > 0) throw new ModuleFailure(problems).concluding('Nothing was changed')
+    if (problems.length > 0)
+      throw new ModuleFailure(problems).coded('unsupported-change').concluding('Nothing was changed')
     return { fields: { ...plan } }
   },
 })

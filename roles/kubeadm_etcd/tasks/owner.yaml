@@ -9,6 +9,7 @@
 
 - name: Check that the member belongs to this cluster
   assert:
+    code: foreign
     that: kubeadmEtcdSharesCa(kubeadm_etcd_cas.results)
     fail_msg: <%= inventory_hostname %> cannot be read, or lacks the etcd CA of the servers
     remedies:

@@ -1,5 +1,6 @@
 - name: Check that the servers were reset
   fail:
+    code: reset-incomplete
     msg: a server was not reset, so etcd keeps its data
     remedies:
       - { text: Repeat the command, repeat: true }

@@ -24,12 +24,12 @@ function binaryWithChecksum(dir: string, name: string) {
         'airgap_dir',
         `airgap_dir lacks ${missing}: run ${commandText('download')} with the architectures of your hosts`,
       ),
-    )
+    ).coded('release-files')
   const sha256 = /^[0-9a-f]{64}\b/i.exec(readFileSync(`${src}.sha256`, 'utf8').trim())?.[0]
   if (!sha256)
     throw new ModuleFailure(
       wrongSetting('airgap_dir', `${src}.sha256 does not begin with a SHA-256 checksum`),
-    )
+    ).coded('release-files')
   return { name, src, sha256 }
 }
 

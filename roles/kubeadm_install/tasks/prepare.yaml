@@ -4,6 +4,7 @@
 
 - name: Report problems
   assert:
+    code: unfit-host
     that: kube_check.problems.length === 0
     problems: <%= kube_check.problems %>
     quiet: true

@@ -10,6 +10,7 @@
 
 - name: Check that tsplay can create this cluster
   assert:
+    code: unsupported
     that: kubeadm_translation.problems.length === 0
     problems: <%= kubeadm_translation.problems %>
     quiet: true

@@ -5,6 +5,7 @@
 
 - name: Check that the etcd version change is supported
   assert:
+    code: version-skew
     that: kubeadm_etcd_problem === null
     fail_msg: <%= kubeadm_etcd_problem ?? '' %>. No node was changed
     quiet: true

@@ -9,6 +9,7 @@
 
 - name: Report the failure
   fail:
+    code: node-failed
     msg: <%= kubeadmFailure(kube_failure, kubeadm_errors.stdout_lines ?? [], kubeRollbackLines(kube_rollback, kube_change)) %>
     remedies:
       - { text: "Correct the cause, and try again", repeat: true }

@@ -1,6 +1,7 @@
 # containerd reads these files on every pull, so it needs no restart.
 - name: Check that no unmanaged registry file would be overwritten
   assert:
+    code: host-file
     that: kubeadm_unmanaged_files.length === 0
     fail_msg: tsplay has not written <%= kubeadm_unmanaged_files.join(', ') %>
     setting: registries_config_yaml

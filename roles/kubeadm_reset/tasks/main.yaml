@@ -1,5 +1,6 @@
 - name: Check that the host has no other distribution
   assert:
+    code: other-distribution
     that: kube_other_distribution === null
     fail_msg: this host has <%= kube_other_distribution ?? '' %>, so it is not reset
     setting: distribution

@@ -1,6 +1,7 @@
 # Validates the options and the backup before any host is changed.
 - name: Check the options of the restore
   assert:
+    code: wrong-option
     that:
       - (vars.backup === undefined) !== (vars.snapshot === undefined)
       - "['from', 'lost', 'delete_stale'].every(name => vars[name] === undefined)"
@@ -14,7 +15,7 @@
   kube_refuse: { problems: "<%= kubeAllServersProblems('a restore', kubeadm_servers, ansible_play_hosts_all) %>" }
 
 - name: Check that this is a kubeadm backup
-  assert: { that: kubeadm_restore_manifest.distribution === 'kubeadm', fail_msg: this is a backup of k3s, remedies: [{ text: Choose one of kubeadm, command: backups }], quiet: true }
+  assert: { code: unusable-backup, that: kubeadm_restore_manifest.distribution === 'kubeadm', fail_msg: this is a backup of k3s, remedies: [{ text: Choose one of kubeadm, command: backups }], quiet: true }
 
 - import_role: { name: kubeadm_backup, tasks_from: verify }
   vars: { kubeadm_verified: <%= kubeadm_backup_dir %> }
@@ -25,6 +26,9 @@
   set_fact: { kubeadm_rebuilds: "<%= vars.kube_owner?.state === 'none' && kubeadm_has_etcd && kubeServersAreEmpty(kube_spec, kube_state) %>" }
 
 - name: Check that a new cluster fits the backup
-  kube_refuse: { problems: <%= kubeadm_restore_problems %> }
+  assert:
+    code: "<%= kubeadm_backup_fits ? 'not-confirmed' : 'restore-target' %>"
+    that: kubeadm_restore_problems.length === 0
+    problems: <%= kubeadm_restore_problems %>
   vars: { kubeadm_assumes_cluster: true }
   when: kubeadm_rebuilds

@@ -5,6 +5,7 @@
 
 - name: Check that the backup belongs to this cluster
   assert:
+    code: other-cluster-backup
     that: kubeadm_origin_problem === null
     fail_msg: <%= kubeadm_origin_problem ?? '' %>. Nothing was changed
     quiet: true
@@ -16,6 +17,7 @@
 
 - name: Check that the backup is compatible with the host
   assert:
+    code: "<%= kubeadm_backup_fits ? 'not-confirmed' : 'restore-target' %>"
     that: kubeadm_restore_problems.length === 0
     fail_msg: <%= kubeadm_restore_problems.join('; ') %>. Nothing was changed
     quiet: true

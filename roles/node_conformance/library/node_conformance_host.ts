@@ -25,7 +25,8 @@ async function readYaml(host: ProbeHost, path: string | undefined): Promise<obje
   return fromYaml(outputText((await host.query(read({ path }))).stdout)) ?? {}
 }
 
-const createCheckFailure = (problem: string) => new ModuleFailure([problem]).concluding('Nothing was changed')
+const createCheckFailure = (problem: string) =>
+  new ModuleFailure([problem]).coded('unfit-host').concluding('Nothing was changed')
 
 export const nodeConformanceHostModule = defineModule({
   name: 'node_conformance_host',

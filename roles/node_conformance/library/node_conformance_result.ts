@@ -19,7 +19,7 @@ export const nodeConformanceResultModule = defineControl({
   run({ output, saved }) {
     const { passed, text } = judge(output)
     const message = `${text}. See ${saved}/output.log`
-    if (!passed) throw new ModuleFailure(message)
+    if (!passed) throw new ModuleFailure(message).coded('test-failed')
     return { says: message }
   },
 })

@@ -8,6 +8,7 @@
 
 - name: Check that the kernel has the features that a node needs
   assert:
+    code: unfit-host
     that: node_prep_found.unavailable.length === 0
     fail_msg: the kernel <%= facts.kernel %> does not have <%= node_prep_found.unavailable.join(', ') %>, neither built in nor as a module
     remedies:

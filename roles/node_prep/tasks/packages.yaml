@@ -6,6 +6,7 @@
 
 - name: Report the packages that an immutable system lacks
   fail:
+    code: unfit-host
     msg: tsplay cannot install packages on an immutable system
     remedies:
       - { text: "Run this on the host, and reboot it", lines: ["<%= node_prep_immutable.stdout_lines.join(' ') %>"] }

@@ -21,6 +21,7 @@
 # Check the running kernel, because the firmware may add its own parameters.
 - name: Check memory accounting on the Raspberry Pi
   assert:
+    code: unfit-host
     that: node_prep_has_memory_cgroup
     fail_msg: >-
       the kernel of this Raspberry Pi does not account for memory, though it was started with: <%= facts.cmdline %>. The firmware may

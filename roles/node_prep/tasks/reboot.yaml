@@ -1,5 +1,6 @@
 - name: Check that this host may be rebooted
   assert:
+    code: needs-reboot
     that: kube_installed.service !== 'active' && node_prep_reboot
     fail_msg: this host must reboot to apply the changes
     remedies:

@@ -1,4 +1,5 @@
 import { pure } from 'tsplay'
+import { type Problem, withCode } from 'tsplay/kit'
 import type { Hosts, HostVars, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { findingProblems } from '../lib/findings.js'
 import { clockProblems, medianClock } from '../lib/host.js'
@@ -13,7 +14,7 @@ export const kubeEtcdHostProblems = pure(
     inventory_hostname: string
     ansible_play_hosts: Hosts
     hostvars: HostVars<{ facts: { time: { offset_ms: number } } }>
-  }): string[] => {
+  }): Problem[] => {
     const clockOf = (host: string) => ({ clock_ms: input.hostvars[host]!.facts.time.offset_ms })
     const clocks = input.ansible_play_hosts.filter((host) => 'facts' in input.hostvars[host]!).map(clockOf)
     const findings = (input.preflight_etcd_probe.stdout_lines ?? []).filter((line) =>
@@ -26,6 +27,8 @@ export const kubeEtcdHostProblems = pure(
         clockOf(input.inventory_hostname).clock_ms - medianClock(clocks),
         input.preflight_clock_skew_ms,
       ),
-    ].filter((problem) => !input.preflight_skip.includes(problem.split(':')[0]!))
+    ]
+      .filter((problem) => !input.preflight_skip.includes(problem.split(':')[0]!))
+      .map((problem) => withCode('unfit-host', problem))
   },
 )

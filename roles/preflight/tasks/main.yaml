@@ -1,5 +1,6 @@
 - name: Refuse a host with another Kubernetes distribution
   fail:
+    code: other-distribution
     msg: this host has <%= kube_other_distribution %>, but the inventory is for <%= kube_distribution %>
     setting: distribution
     remedies:
@@ -35,6 +36,7 @@
 
 - name: Report problems
   assert:
+    code: unfit-host
     that: preflight_result.problems.length === 0
     problems: <%= preflight_result.problems %>
 

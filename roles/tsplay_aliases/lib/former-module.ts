@@ -15,7 +15,7 @@ export function formerModule<Former = object>(
     args: z.looseObject({}),
     run(args, control) {
       const parsed = module.args.safeParse(convert(args as Former))
-      if (!parsed.success) throw new ModuleFailure(z.prettifyError(parsed.error))
+      if (!parsed.success) throw new ModuleFailure(z.prettifyError(parsed.error)).coded('wrong-option')
       return module.run(parsed.data, control)
     },
   }

@@ -19,7 +19,7 @@ export const former: typeof finder = {
     const stay = nodes.filter(({ name }) => !leave.some((node) => node.name === name))
     const problem =
       leave.some(({ etcd }) => etcd) && removalProblem(stay, (args as { force?: unknown }).force === true)
-    if (problem) throw new ModuleFailure(`${problem}. Nothing was changed`)
+    if (problem) throw new ModuleFailure(`${problem}. Nothing was changed`).coded('wrong-node')
     return result
   },
 }

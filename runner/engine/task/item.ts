@@ -245,6 +245,7 @@ export function failedItem(label: string | undefined, error: unknown): ItemOutco
       message: error.message,
       safeMessage: error.message,
       failedIn: 'connection',
+      connectError: error.code,
       hint: error.hint,
       result: { msg: error.message },
     }
@@ -266,6 +267,7 @@ export function failedItem(label: string | undefined, error: unknown): ItemOutco
       message: error.message,
       hint: error.hint,
       reasons: error.problems,
+      problemCode: error.problemCode,
       failedIn: error instanceof InvalidArguments ? undefined : 'module',
       result: { msg: error.message, ...error.fields },
     }

@@ -53,19 +53,25 @@ export function shownProblem(reason: Reason, scopeOf?: ScopeOf): ShownProblem {
 /** Returns the problems or warnings of an item. A shipped task foresees that a host is unusable, and that a rule refuses. */
 export function problemFields(
   { task, batch }: Pick<TaskRun, 'task' | 'batch'>,
-  { status, reasons, failedIn, message = '', hint, connectError }: ItemOutcome,
+  { status, reasons, failedIn, message = '', hint, connectError, problemCode }: ItemOutcome,
   scopeOf: ScopeOf,
 ): Pick<ItemResult, 'problems' | 'warnings' | 'isTransient'> {
-  const given = reasons?.map((reason) => shownProblem(reason, scopeOf))
-  if (status === 'ok' || status === 'changed' || !failedIn) return given ? { warnings: given } : {}
+  if (status === 'ok' || status === 'changed' || !failedIn)
+    return reasons ? { warnings: reasons.map((reason) => shownProblem(reason, scopeOf)) } : {}
+  const given = reasons
+    ?.map(asProblem)
+    .map((each) => shownProblem({ ...each, code: each.code ?? (each.place && 'wrong-setting') }, scopeOf))
+  const code = connectError ? `connect-${connectError}` : problemCode
+  const ofMessage = (...remedies: (string | Remedy)[]): ShownProblem[] => [
+    shownProblem({ ...refusal(message, ...remedies), code }),
+  ]
   // The gathering of facts belongs to its play.
   const isShipped = task.isShipped ?? batch.play.isShipped
   if (!given && !((failedIn === 'connection' || task.action.kind === 'control') && isShipped)) return {}
-  if (connectError === 'host-key-unknown') return { problems: [shownProblem(refusal(message, acceptKeys))] }
+  if (connectError === 'host-key-unknown') return { problems: ofMessage(acceptKeys) }
   const ways = isNoAnswer(connectError) && scopeOf(undefined).lookup('tsplay_no_answer')?.value
-  if (Array.isArray(ways))
-    return { problems: [shownProblem(refusal(message, ...(hint ? [`hint: ${hint}`] : []), ...ways))] }
-  const problems = given ?? [shownProblem(message)]
+  if (Array.isArray(ways)) return { problems: ofMessage(...(hint ? [`hint: ${hint}`] : []), ...ways) }
+  const problems = given ?? ofMessage()
   const last = problems.at(-1)
   return {
     problems:

@@ -55,6 +55,8 @@ export interface Attempt {
 export interface ItemOutcome extends Omit<ItemResult, 'problems' | 'warnings'> {
   /** The problems of a foreseen failure, or else the warnings. */
   readonly reasons?: readonly Reason[] | undefined
+  /** The code of `message`, if that becomes a problem. */
+  readonly problemCode?: string | undefined
   readonly connectError?: ConnectErrorCode | undefined
   /** What has failed, unless it is the task itself, with its expressions and arguments. */
   readonly failedIn?: 'connection' | 'module' | undefined

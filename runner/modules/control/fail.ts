@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import type { Reason } from '../../problems.js'
+import { type Reason, withDefaultCode } from '../../problems.js'
 import { ModuleFailure } from '../kit/module.js'
 import { defineControl } from './control.js'
 import { problemArguments } from './problem.js'
@@ -10,10 +10,12 @@ export const message = z.union([z.string(), z.array(z.unknown()).transform((line
 /** Returns the message, as a problem if the task has its other parts. */
 export const reasonOf = (
   cause: string,
-  { setting, remedies, problems = [] }: z.output<z.ZodObject<typeof problemArguments>>,
+  { code, setting, remedies, problems = [] }: z.output<z.ZodObject<typeof problemArguments>>,
 ): Reason | Reason[] => {
-  if (problems.length > 0) return problems
-  return setting || remedies ? { cause, place: setting ? { setting } : undefined, remedies } : cause
+  if (problems.length > 0) return code ? withDefaultCode(code, problems) : problems
+  return code || setting || remedies
+    ? { code, cause, place: setting ? { setting } : undefined, remedies }
+    : cause
 }
 
 export const failModule = defineControl({

@@ -31,6 +31,7 @@ export const problemArguments = {
     .array(reason)
     .optional()
     .describe('Instead of the message: several, each as text, or with `cause`, `place` and `remedies`.'),
+  code: text.optional().describe('A stable name of the problem, for scripts that read the JSON output.'),
   setting: text.optional().describe('The variable that is wrong. Its line is shown.'),
   remedies: remedies
     .optional()

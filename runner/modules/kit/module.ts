@@ -2,7 +2,7 @@ import type { Readable } from 'node:stream'
 import type { z } from 'zod'
 import type { Phrase } from '../../changes.js'
 import type { Difference } from '../../events.js'
-import { asProblem, type Problem, problemText, type Reason } from '../../problems.js'
+import { asProblem, type Problem, problemText, type Reason, withDefaultCode } from '../../problems.js'
 import type { Decryption } from '../../source.js'
 import type { Output, Script } from '../../transport/transport.js'
 import type { Query } from './batched-query.js'
@@ -244,7 +244,9 @@ const isReason = (value: unknown): boolean =>
 /** A task failure. Its `fields` are added to the failed result. */
 export class ModuleFailure extends Error {
   /** Set if the failure was foreseen. The user then sees these, and not the task. */
-  readonly problems: readonly Problem[] | undefined
+  problems: readonly Problem[] | undefined
+  /** The code of the message, if the engine makes it a problem. */
+  problemCode: string | undefined
 
   constructor(
     reason: Reason | readonly Reason[],
@@ -258,6 +260,13 @@ export class ModuleFailure extends Error {
     super(problems?.map(problemText).join('; ') ?? (reason as string))
     this.name = 'ModuleFailure'
     this.problems = problems
+  }
+
+  /** Gives a code to those of its problems that have none. */
+  coded(code: string): this {
+    this.problemCode = code
+    this.problems &&= withDefaultCode(code, this.problems)
+    return this
   }
 
   /** Ends the message with a sentence, such as what the run has done so far. */

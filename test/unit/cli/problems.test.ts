@@ -62,6 +62,42 @@ it.each([
   expect(text).not.toContain('hunter2')
 })
 
+it.each([
+  ['fail: { code: own-code, msg: x }', ['own-code']],
+  [
+    "assert: { code: own-code, that: 'false', problems: [x, { code: inner, cause: z }] }",
+    ['own-code', 'inner'],
+  ],
+  ['fail: { msg: x, setting: sizes }', ['wrong-setting']],
+])('only JSON has the codes of %s', async (task, codes) => {
+  const plays = [`tasks: [{ ${task} }]`]
+  const events = (await apply(plays, ['--output', 'jsonl']))
+    .trim()
+    .split('\n')
+    .map((line) => JSON.parse(line))
+  expect(events.find(({ type }) => type === 'host_finished').result.items[0].problems).toMatchObject(
+    codes.map((code) => ({ code })),
+  )
+  expect(await apply(plays)).not.toContain(codes[0])
+})
+
+it('a setting that is wrong for several nodes has one frame, and each remedy once', async () => {
+  const problems = ['Lower', 'Lower', 'Raise'].map(
+    (remedy, at) =>
+      `{ cause: node-${at}, place: { setting: sizes, path: [gpus] }, remedies: [${remedy} it] }`,
+  )
+  const plays = [`tasks: [{ fail: { problems: [${problems}] }, run_once: true }]`]
+  expect((await apply(plays)).match(/node-\d|> 1|\w+ it$/gm)).toEqual([
+    'node-0',
+    'node-1',
+    '> 1',
+    'Lower it',
+    'node-2',
+    'Raise it',
+  ])
+  expect(await apply(plays, ['-v'])).not.toMatch(/\^\n\s*setting:/)
+})
+
 it('a known secret is masked in all parts of a problem, and no_log hides them', async () => {
   const fail =
     "fail: { msg: '<%= pw %>', remedies: [{ text: '<%= pw %>', lines: ['<%= pw %>'], repeat: true, options: { a: '<%= pw %>' } }] }"

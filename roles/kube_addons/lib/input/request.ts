@@ -145,7 +145,7 @@ export function requestOf(args: RequestArgs): Request {
       ? []
       : wrongSetting({ setting: 'cluster_manifests', path: [origin] }, error, 'Correct the manifest'),
   )
-  if (invalid.length > 0) throw new ModuleFailure(invalid)
+  if (invalid.length > 0) throw new ModuleFailure(invalid).coded('wrong-setting')
   const objectsWith = (...wanted: string[]): KubeObject[] =>
     sources.filter(({ state }) => wanted.includes(state)).flatMap(objectsOf)
   const chartsWith = (...wanted: string[]): ChartArgs[] =>

@@ -1,4 +1,4 @@
-import { type Problem, type Reason, refusal } from 'tsplay/kit'
+import { type Problem, type Reason, refusal, withCode } from 'tsplay/kit'
 import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
 import { detachedCharts, lateDetachRisks } from '../handover/detached.js'
 import { mismatchProblems } from '../handover/recorded.js'
@@ -208,7 +208,12 @@ export function planOf(forecast: Forecast): Plan {
       ...removals.refusals,
       ...mismatchProblems(forecast, removals.deleted),
       ...(losses.length > 0
-        ? [refusal(`scaling down would delete ${losses.join(', ')}`, `To accept that, ${discardAdvice()}`)]
+        ? [
+            withCode(
+              'data-loss',
+              refusal(`scaling down would delete ${losses.join(', ')}`, `To accept that, ${discardAdvice()}`),
+            ),
+          ]
         : []),
     ],
   }

@@ -116,7 +116,8 @@ export function decryptRequest(args: RequestArgs, decryption: Decryption): Reque
   const charts = args.charts.flatMap((chart) =>
     attempt('cluster_charts', ['name', String(chart.name)], () => decryptChart(chart, decryption)),
   )
-  if (problems.length > 0) throw new ModuleFailure(problems).concluding('No object was changed')
+  if (problems.length > 0)
+    throw new ModuleFailure(problems).coded('decryption').concluding('No object was changed')
   const decrypted = { ...args, sources: sources.map(withLogin), charts }
   maskEverywhere(decrypted, decryption)
   return decrypted

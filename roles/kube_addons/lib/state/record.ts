@@ -71,7 +71,7 @@ export function readRecord(json: string): StoredRecord {
   if (Number(data.format) > 2)
     throw new ModuleFailure({
       cause: `the ConfigMap kube-system/tsplay-addons has format ${data.format}: use a newer tsplay`,
-    })
+    }).coded('newer-format')
   const lines = [...linesOf(data.objects), ...linesOf(data.others)]
   const origins = JSON.parse(data.origins ?? '[]') as string[]
   const stored = linesOf(data.entries)

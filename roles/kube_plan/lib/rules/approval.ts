@@ -1,4 +1,4 @@
-import { problemText, type Reason, refusal } from 'tsplay/kit'
+import { problemText, type Reason, refusal, withCode } from 'tsplay/kit'
 import type { Request } from 'tsplay/roles/kube_state/lib/request.js'
 import type { Extras } from '../summary.js'
 import type { Batch } from '../turns.js'
@@ -7,7 +7,15 @@ const planAgain = { text: 'Repeat the command', repeat: true }
 
 const refusalOf = (steps: readonly string[]): Reason[] =>
   steps.length > 0
-    ? [refusal(`the cluster now needs steps that the approved plan lacks (${steps.join(', ')})`, planAgain)]
+    ? [
+        withCode(
+          'stale-plan',
+          refusal(
+            `the cluster now needs steps that the approved plan lacks (${steps.join(', ')})`,
+            planAgain,
+          ),
+        ),
+      ]
     : []
 
 /** These steps name a node, but do not tell that it goes down. */

@@ -48,10 +48,13 @@ export function newTokenProblems({ hosts }: Cluster['state'], members: readonly 
   const stopped = members.filter((host) => !hosts[host]?.running).join(', ')
   return stopped
     ? [
-        refusal(`k3s does not run on ${stopped}, which could not start with a new token`, {
-          text: 'Start it first',
-          command: 'start',
-        }),
+        withCode(
+          'stopped',
+          refusal(`k3s does not run on ${stopped}, which could not start with a new token`, {
+            text: 'Start it first',
+            command: 'start',
+          }),
+        ),
       ]
     : []
 }

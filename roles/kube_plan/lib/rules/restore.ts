@@ -1,4 +1,4 @@
-import { commandText, optionText, type Reason, refusal } from 'tsplay/kit'
+import { commandText, optionText, type Reason, refusal, withCode } from 'tsplay/kit'
 import { changesOf, type Request } from 'tsplay/roles/kube_state/lib/request.js'
 import type { State } from 'tsplay/roles/kube_state/lib/state.js'
 
@@ -11,10 +11,13 @@ export function oldDataProblems({ hosts }: State, starting: readonly string[]): 
   })
   if (restored.length === 0 || old.length === 0) return []
   return [
-    refusal(
-      `a restore is unfinished on ${restored.join(', ')}, and the old data of ${old.join(', ')} could form a second cluster`,
-      `Repeat the same ${commandText('restore')} command`,
-      'If you have repaired the cluster in another way, delete /etc/rancher/k3s/.tsplay-restore',
+    withCode(
+      'restore',
+      refusal(
+        `a restore is unfinished on ${restored.join(', ')}, and the old data of ${old.join(', ')} could form a second cluster`,
+        `Repeat the same ${commandText('restore')} command`,
+        'If you have repaired the cluster in another way, delete /etc/rancher/k3s/.tsplay-restore',
+      ),
     ),
   ]
 }
@@ -31,9 +34,12 @@ export function survivorProblems(survivors: readonly string[], reached: readonly
   const silent = survivors.filter((host) => !reached.includes(host))
   if (silent.length === 0) return []
   return [
-    refusal(
-      `no response from ${silent.join(', ')}. If k3s still runs there, there would be two clusters`,
-      `Repair the host, or make sure that it is off and add ${optionText('lost', silent.join(','))}`,
+    withCode(
+      'silent-server',
+      refusal(
+        `no response from ${silent.join(', ')}. If k3s still runs there, there would be two clusters`,
+        `Repair the host, or make sure that it is off and add ${optionText('lost', silent.join(','))}`,
+      ),
     ),
   ]
 }
@@ -47,9 +53,12 @@ export function overwriteProblems(
 ): Reason[] {
   if (answering.length === 0 || confirm === cluster) return []
   return [
-    refusal(
-      `the cluster works: ${answering.join(', ')} responded. A restore stops it for some minutes, and all changes since ${time ?? 'the other servers were lost'} are lost`,
-      `To restore it anyway, add ${optionText('confirm', cluster)}`,
+    withCode(
+      'not-confirmed',
+      refusal(
+        `the cluster works: ${answering.join(', ')} responded. A restore stops it for some minutes, and all changes since ${time ?? 'the other servers were lost'} are lost`,
+        `To restore it anyway, add ${optionText('confirm', cluster)}`,
+      ),
     ),
   ]
 }

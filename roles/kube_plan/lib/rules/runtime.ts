@@ -1,4 +1,4 @@
-import { type Reason, refusal } from 'tsplay/kit'
+import { type Reason, refusal, withCode } from 'tsplay/kit'
 
 interface RuntimeChange {
   readonly host: string
@@ -14,19 +14,25 @@ interface RuntimeChange {
 export function runtimeProblems({ host, distribution, description, drains, alone }: RuntimeChange): Reason[] {
   if (!drains)
     return [
-      refusal(
-        `${description} while ${distribution} runs, and the kubelet could not manage the existing pods`,
-        {
-          text: `Drain the node and stop ${distribution} yourself, or set in the inventory`,
-          lines: ['cgroup_driver_drain: true'],
-        },
+      withCode(
+        'needs-drain',
+        refusal(
+          `${description} while ${distribution} runs, and the kubelet could not manage the existing pods`,
+          {
+            text: `Drain the node and stop ${distribution} yourself, or set in the inventory`,
+            lines: ['cgroup_driver_drain: true'],
+          },
+        ),
       ),
     ]
   if (alone) return []
   return [
-    refusal(
-      `${description}, and for this, the node must be drained. Only one node can be drained at a time`,
-      { text: 'Change one host after the other', repeat: true, limit: host },
+    withCode(
+      'needs-drain',
+      refusal(
+        `${description}, and for this, the node must be drained. Only one node can be drained at a time`,
+        { text: 'Change one host after the other', repeat: true, limit: host },
+      ),
     ),
   ]
 }

@@ -1,4 +1,4 @@
-import { hostList, type Reason, refusal } from 'tsplay/kit'
+import { hostList, type Reason, refusal, withCode } from 'tsplay/kit'
 import type { Hosts } from 'tsplay/roles/kube_cluster/lib/types.js'
 
 /**
@@ -10,19 +10,25 @@ export function allServersProblems(change: string, servers: Hosts, run: Hosts, a
   const excluded = hostList(servers.filter((host) => !run.includes(host)))
   if (excluded)
     return [
-      refusal(`${change} needs all servers, but --limit excludes ${excluded}`, {
-        text: 'Run it without --limit',
-        repeat: true,
-        limit: null,
-      }),
+      withCode(
+        'limit',
+        refusal(`${change} needs all servers, but --limit excludes ${excluded}`, {
+          text: 'Run it without --limit',
+          repeat: true,
+          limit: null,
+        }),
+      ),
     ]
   const failed = hostList(servers.filter((host) => !active.includes(host)))
   return failed
     ? [
-        refusal(`${change} needs all servers, but ${failed} has failed`, {
-          text: 'Repair it, and repeat the command',
-          repeat: true,
-        }),
+        withCode(
+          'needs-host',
+          refusal(`${change} needs all servers, but ${failed} has failed`, {
+            text: 'Repair it, and repeat the command',
+            repeat: true,
+          }),
+        ),
       ]
     : []
 }

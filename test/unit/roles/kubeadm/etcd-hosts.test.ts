@@ -176,7 +176,7 @@ it.each([
   ['member 2, started, e2, https://192.0.2.32:2380, , false\nhealthy https://192.0.2.32:2379', []],
 ])('after the answer %j, a reboot waits for %j', (stdout, names) => {
   expect(kubeadmEtcdHealthProblems('e1', { stdout })).toEqual(
-    names.map((name) => expect.stringContaining(name)),
+    names.map((name) => ({ code: 'member-down', cause: expect.stringContaining(name) })),
   )
 })
 
@@ -191,7 +191,7 @@ it('preflight checks the ports, the disk and the clock of an etcd host, and no n
     ansible_play_hosts: three,
     hostvars: { e1: host(9000), e2: host(0), e3: host(0) },
   })
-  expect(problems.map((problem) => problem.split(':')[0])).toEqual(['ports', 'disk', 'clock'])
+  expect(problems.map(({ cause }) => cause.split(':')[0])).toEqual(['ports', 'disk', 'clock'])
 })
 
 describe('the group etcd', () => {

@@ -137,7 +137,7 @@ describe('the join of a reinstalled host', () => {
 
   it('needs consent for the volumes of its former name', () => {
     const given = surveyed(['s1', 's2', reinstalled('s3', { name: 'old' })], { volumes: [volumeOn('old')] })
-    expect(converge(given, { s3: join }).reasons).toHaveLength(1)
+    expect(converge(given, { s3: join }).reasons).toMatchObject([{ code: 'volume-loss' }])
     expect(converge(given, { s3: join }, { discardVolumes: true }).reasons).toEqual([])
   })
 

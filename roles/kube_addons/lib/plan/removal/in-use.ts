@@ -1,4 +1,4 @@
-import { type Problem, refusal } from 'tsplay/kit'
+import { type Problem, refusal, withCode } from 'tsplay/kit'
 import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
 import { groupOf, hasFinalizers, isChart, isKeptByHelm, isWorkload } from '../../kinds.js'
 import type { ChartStep } from '../charts.js'
@@ -64,9 +64,12 @@ export function reasonToKeepOperator(
     )
   if (operator.unlisted.length > 0)
     return refusal(cause, 'Repair its webhook, or give its objects state: absent')
-  return refusal(
-    cause,
-    `Delete these first. Or, to delete it with its data and all objects of its CRDs, ${discardAdvice(name)}`,
+  return withCode(
+    'data-loss',
+    refusal(
+      cause,
+      `Delete these first. Or, to delete it with its data and all objects of its CRDs, ${discardAdvice(name)}`,
+    ),
   )
 }
 

@@ -1,0 +1,52 @@
+import { expect, it } from 'vitest'
+import { consentCodes, problemCodes } from '../../../roles/kube_cluster/lib/problem-codes.js'
+import { causes } from '../../../roles/kube_status/lib/diagnosis/types.js'
+import { failedItem } from '../../../runner/engine/task/item.js'
+import { problemFields } from '../../../runner/engine/task/problems.js'
+import { ModuleFailure } from '../../../runner/modules/kit/module.js'
+import { withCode } from '../../../runner/problems.js'
+import { ConnectError } from '../../../runner/transport/transport.js'
+import { child, entriesOf, placeOf, readSources, stepsOf, textOf } from '../../../scripts/roles/sources.js'
+
+const sources = readSources()
+const steps = sources.filter(({ path }) => path.endsWith('.yaml')).flatMap(stepsOf)
+const checks = steps
+  .flatMap((step) => child(step, 'fail') ?? child(step, 'assert') ?? [])
+  .filter((args) => textOf(child(args, 'that')) !== 'true')
+
+const captures = (text: string, pattern: RegExp): string[] =>
+  [...text.matchAll(pattern)].map((match) => match[1]!)
+const literals = (expression: string): string[] => captures(expression, /'([^']+)'/g)
+
+it('each fail and assert has a code', () => {
+  expect(checks.length).toBeGreaterThan(100)
+  expect(checks.filter((args) => !child(args, 'code')).map(({ span }) => placeOf(span))).toEqual([])
+})
+
+it('the catalogue has exactly the codes in use, each once', () => {
+  const status = sources.find(({ path }) => path === 'roles/kube_status/lib/status.ts')!
+  const used = new Set([
+    ...checks
+      .flatMap((args) => textOf(child(args, 'code')) ?? [])
+      .flatMap((code) => (code.startsWith('<%') ? literals(code) : code)),
+    ...sources
+      .flatMap(({ text }) => captures(text, /\b(?:withCode|withDefaultCode|coded|ofCluster)\(([^,)]+)/g))
+      .flatMap(literals),
+    ...causes,
+    ...captures(status.text, /(?:&& |[?:] \[?)\[\s*'([a-z-]+)',/g),
+    ...steps.flatMap((step) => entriesOf(child(step, 'kube_status', 'problems'))).map(({ key }) => key),
+  ])
+  expect([...used].sort()).toEqual([consentCodes, problemCodes].flatMap(Object.keys).sort())
+})
+
+it.each([
+  [['connect-auth'], new ConnectError('auth', 'x')],
+  [['connect-become'], new ConnectError('become', 'x')],
+  [['connect-host-key-unknown'], new ConnectError('host-key-unknown', 'x')],
+  [['pool'], new ModuleFailure('x').coded('pool')],
+  [['pool', 'api'], new ModuleFailure(['x', withCode('api', 'x')]).coded('pool')],
+])('a shipped task reports %j', (codes, error) => {
+  const run = { task: { isShipped: true, action: { kind: 'control' } } }
+  const { problems } = problemFields(run as never, failedItem(undefined, error), () => expect.unreachable())
+  expect(problems).toEqual(codes.map((code) => expect.objectContaining({ code, cause: 'x' })))
+})
