@@ -7,7 +7,7 @@ export interface Params {
 }
 
 export interface Results {
-  k3s_kubeconfig_new: { kubeconfig: Kubeconfig; context?: string; warning?: Text }
+  k3s_kubeconfig_new: { kubeconfig: Kubeconfig; context?: string; warning?: Text; via?: true }
   k3s_kubeconfig_now: TaskResult
 }
 
