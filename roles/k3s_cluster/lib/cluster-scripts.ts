@@ -1,5 +1,4 @@
 import { shellScript } from 'tsplay/kit'
-import { gatewayFunction } from 'tsplay/roles/kube_cluster/lib/etcd-gateway.js'
 import { kubectlFunction } from 'tsplay/roles/kube_modules/lib/args.js'
 
 /**
@@ -9,15 +8,21 @@ import { kubectlFunction } from 'tsplay/roles/kube_modules/lib/args.js'
 export const listScript = shellScript(
   'k3s-cluster-info',
   'probe',
-  ['kubectl', 'columns', 'gateway', 'limit', 'election'],
-  `${gatewayFunction}dir=$(mktemp -d) || exit 1
+  ['kubectl', 'columns', 'pki', 'limit', 'election'],
+  `dir=$(mktemp -d) || exit 1
 trap 'rm -rf -- "$dir"' EXIT
 request() {
   eval "exec $kubectl get \\"\\$@\\" --request-timeout=\${limit}s"
 }
+# A member that has started without a quorum serves only its metrics and its peers.
 lacks_leader() {
-  [ -n "$gateway" ] && etcd maintenance/status '{}' | grep '"raftIndex"' | grep -qv '"leader":"[1-9]'
+  [ -n "$pki" ] && request --raw /metrics --kubeconfig=/dev/null --server=http://127.0.0.1:2381 2>/dev/null | grep -qx 'etcd_server_has_leader 0'
 }
+ask_as_peer() (
+  export DISABLE_HTTP2=1
+  request --raw /members --kubeconfig=/dev/null --server=https://127.0.0.1:2380 "--certificate-authority=$pki/etcd/peer-ca.crt" \\
+    "--client-certificate=$pki/etcd/peer-server-client.crt" "--client-key=$pki/etcd/peer-server-client.key" 2>/dev/null
+)
 # Most of the time of a request is the start of kubectl, so both run at the same time.
 request --raw /db/info >"$dir/members" 2>"$dir/members-error" &
 members=$!
@@ -34,7 +39,7 @@ if [ "$status" = 0 ]; then
 else
   kill "$members" 2>/dev/null
   printf 'error\\n%s\\nmembers\\n' "$(tail -n 1 "$dir/error")"
-  if lacks_leader; then etcd cluster/member/list '{}' | tail -n 1; fi
+  if lacks_leader; then printf '{"members":%s}\\n' "$(ask_as_peer)"; fi
 fi`,
 )
 

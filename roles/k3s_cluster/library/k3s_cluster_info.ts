@@ -6,7 +6,6 @@ import {
   type ServerAnswer,
   viewCluster,
 } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
-import { gatewayCommand } from 'tsplay/roles/kube_cluster/lib/etcd-gateway.js'
 import { restartProblem } from 'tsplay/roles/kube_cluster/lib/quorum.js'
 import type { ClusterInfo } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { kubectl, kubectlLine, nodeName } from 'tsplay/roles/kube_modules/lib/args.js'
@@ -94,7 +93,7 @@ async function readCluster(host: ProbeHost, args: Args): Promise<QueryResult> {
   const values = {
     kubectl: kubectlLine(args.kubectl),
     columns: nodeColumns,
-    gateway: pki === undefined ? '' : gatewayCommand('k3s', args.kubectl, pki),
+    pki: pki ?? '',
     limit: String(Math.ceil(timeout)),
     election: String(Math.ceil(timeout / 3)),
   }

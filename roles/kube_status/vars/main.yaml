@@ -15,7 +15,7 @@ kube_status_names: <%= kubeStatusNames({ kube_status_said }) %>
 # Whether this host runs a registered kubelet.
 kube_status_is_node: <%= kubeStatusIsNode({ kube_status_probe, kube_status_names, kube_node_name }) %>
 
-kube_status_node: { unit: <%= kube_unit %>, runtime: <%= container_runtime %>, data_dir: <%= kube_data_dir %>, etcd: <%= kube_runs_etcd %> }
+kube_status_node: { unit: <%= kube_unit %>, runtime: <%= container_runtime %>, data_dir: <%= kube_data_dir %>, etcd: <%= kube_runs_etcd && !kube_cluster_info?.leaderless %> }
 
 # The installed hosts of this run, and the ports of the others that this host needs.
 kube_status_peers: <%= ansible_play_hosts.filter(host => hostvars[host].kube_own_facts?.[kube_distribution]?.role) %>

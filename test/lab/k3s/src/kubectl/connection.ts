@@ -44,7 +44,7 @@ function readPem(entry: Record<string, string>, name: string): string | undefine
 
 /** Connects to the cluster of the current context. Without a kubeconfig, fails as kubectl does for localhost:8080. */
 export async function openConnection(args: Args): Promise<Connection> {
-  if (flag(args, 'client-key') !== undefined) {
+  if (flag(args, 'kubeconfig') === '/dev/null') {
     const names = ['certificate-authority', 'client-certificate', 'client-key']
     const files = Object.fromEntries(names.map((name) => [name, flag(args, name)!]))
     return connection(flag(args, 'server') ?? '', files, files)
@@ -77,6 +77,7 @@ function connection(
   const [cert, key] = [readPem(user, 'client-certificate'), readPem(user, 'client-key')]
   const raw = async (method: string, path: string, body?: unknown): Promise<Reply> => {
     try {
+      if (server.startsWith('http:')) return { status: 200, text: await (await fetch(server + path)).text() }
       return await request(server + path, {
         method,
         body,

@@ -56,7 +56,6 @@ const valueFlags = new Set([
   'field-selector',
   'sort-by',
   'server',
-  'tls-server-name',
   'certificate-authority',
   'client-certificate',
   'client-key',

@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs'
 import { CommandError } from '../core/log.js'
 import { standInNotice, version } from '../core/version.js'
 import { type Connection, openConnection } from './connection.js'
@@ -37,13 +36,8 @@ export async function kubectl(argv: readonly string[]): Promise<void> {
   if (verb === 'version') return showVersion(args)
   const load = verbs[verb]
   if (load === undefined) throw new CommandError(`error: unknown command "${verb}" for "kubectl"`)
-  const run = verb === 'create' && args.flags.has('raw') ? createRaw : await load()
+  const run = await load()
   await run(await openConnection(args), args, processStreams)
-}
-
-async function createRaw(connection: Connection, args: Args): Promise<void> {
-  const reply = await connection.call('POST', flag(args, 'raw')!, JSON.parse(readFileSync(0, 'utf8')))
-  process.stdout.write(JSON.stringify(reply))
 }
 
 async function clusterInfo(connection: Connection): Promise<void> {

@@ -22,6 +22,8 @@ export function gatewayRoutes(raft: Raft, remove: (id: string) => Promise<void>)
   return async (route, body) => {
     const members = membersOf(raft.kv)
     if (route === '/health') return { health: 'true', reason: '' }
+    if (route === '/metrics') return `etcd_server_has_leader ${raft.leaderMember() ? 1 : 0}\n`
+    if (route === '/members') return members.map(toEtcdMember)
     if (route === '/v3/cluster/member/list') return { members: members.map(toEtcdMember) }
     if (route === '/v3/maintenance/status') {
       const leader = raft.leaderMember()

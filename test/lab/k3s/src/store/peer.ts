@@ -1,3 +1,4 @@
+import http from 'node:http'
 import https from 'node:https'
 import type { Server, Socket } from 'node:net'
 import { readBody, request } from '../core/http.js'
@@ -10,6 +11,7 @@ import { type Identity, LinkClient, linkServer } from './peerLink.js'
 /** TCP ports of embedded etcd. */
 const clientPort = 2379
 const peerPort = 2380
+const metricsPort = 2381
 const gatewayPort = 2382
 const loopback = '127.0.0.1'
 
@@ -53,11 +55,11 @@ export interface PeerHandlers {
   peers: PeerHandler
   /** Port 2379, for clients and for servers without their own etcd. */
   clients: PeerHandler
-  /** Port 2382 on loopback, for etcd's JSON gateway. */
+  /** On loopback: etcd's JSON gateway on port 2382, the metrics on 2381, and the list of members on 2380. */
   gateway: PeerHandler
 }
 
-/** Listens on etcd's ports, on the host's address and on loopback. All of them require a client certificate. */
+/** Listens on etcd's ports, on the host's address and on loopback. All but the metrics require a client certificate. */
 export async function servePeers(
   tlsDir: string,
   address: string,
@@ -73,10 +75,14 @@ export async function servePeers(
   const peer = tls(tlsDir, 'etcd/peer-server-client', 'etcd/peer-ca')
   const client = tls(tlsDir, 'etcd/server-client', 'etcd/server-ca')
   for (const host of new Set([loopback, address])) {
-    await serve(memberServer(peer, peers), peerPort, host)
+    await serve(host === address ? memberServer(peer, peers) : httpServer(peer, gateway), peerPort, host)
     await serve(httpServer(client, clients), clientPort, host)
   }
   await serve(httpServer(client, gateway), gatewayPort, loopback)
+  const metrics = http.createServer(
+    (_, reply) => void gateway('/metrics', {}).then((text) => reply.end(text)),
+  )
+  await serve(metrics, metricsPort, loopback)
   return () => {
     for (const server of open) server.close()
     for (const socket of sockets) socket.destroy()
