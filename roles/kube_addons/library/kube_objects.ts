@@ -107,7 +107,7 @@ export const kubeObjects = defineModule({
     ],
   },
   args: requestArgs,
-  prepare: async (args: RequestArgs, { decryption }) => decryptRequest(args, decryption!),
+  prepare: async (args: RequestArgs, { decryption }) => decryptRequest(args, decryption),
   async probe(host, args: RequestArgs): Promise<State> {
     const request = requestOf(args)
     const inputs = inputDigest(request)

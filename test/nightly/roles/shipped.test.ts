@@ -91,7 +91,7 @@ afterAll(async () => {
   await new Promise((resolve) => balancer.close(resolve))
 })
 
-/** Covers the files in inventories/, except `database.yaml`, which database.test.ts covers. */
+/** Covers the files in inventories/, except `database.yaml`, which database.test.ts covers, and `gitops.yaml`, which needs its charts. */
 describe('a bundled inventory creates its cluster, and a second run changes nothing', () => {
   it.each([
     ['single', { 11: 'server-1' }, ['server-1'], 1],

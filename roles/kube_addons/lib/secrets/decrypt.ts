@@ -94,8 +94,16 @@ function maskEverywhere(args: RequestArgs, decryption: Decryption): void {
   decryption.mask({ values, isFile: true })
 }
 
+/** For a run whose files have no keyring. */
+const withoutKeys: Decryption = {
+  open(name) {
+    throw new Error(`${name} is encrypted, and this run cannot decrypt files`)
+  },
+  mask: () => undefined,
+}
+
 /** Decrypts the manifests and values files. It does so in the module, so that no variable has their plain text. @throws ModuleFailure */
-export function decryptRequest(args: RequestArgs, decryption: Decryption): RequestArgs {
+export function decryptRequest(args: RequestArgs, decryption = withoutKeys): RequestArgs {
   const passwords = [...args.sources, ...args.charts].flatMap(({ login }) => login?.password ?? [])
   decryption.mask({ values: passwords, isFile: false })
   const problems: Problem[] = []
