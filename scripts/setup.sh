@@ -10,11 +10,10 @@ if [ "${major:-0}" -lt 20 ]; then
   exit 1
 fi
 
-# The shells that scripts are tested under, shellcheck, xmllint, age for sops, a chart registry, and the programs that the stat and disk modules and backups run.
+# The shells that scripts are tested under, shellcheck, xmllint, age for sops, and the programs that the stat and disk modules and backups run.
 missing_packages='' apt=''
 for pair in shellcheck:shellcheck busybox:busybox-static dash:dash xmllint:libxml2-utils \
-  zsh:zsh fish:fish file:file parted:parted mkfs.ext4:e2fsprogs mkfs.xfs:xfsprogs sqlite3:sqlite3 age-keygen:age \
-  docker-registry:docker-registry; do
+  zsh:zsh fish:fish file:file parted:parted mkfs.ext4:e2fsprogs mkfs.xfs:xfsprogs sqlite3:sqlite3 age-keygen:age; do
   PATH=$PATH:/usr/sbin:/sbin command -v "${pair%%:*}" >/dev/null 2>&1 || missing_packages="$missing_packages ${pair#*:}"
 done
 if [ -n "$missing_packages" ]; then

@@ -1,6 +1,7 @@
 import { spawn } from 'node:child_process'
 import { join } from 'node:path'
 import { expect } from 'vitest'
+import { kubernetesTools } from '../../support/api-server.js'
 import { charts } from './charts.js'
 import { expectNoPlainText, useKeys } from './encrypted.js'
 import { helm } from './gitops.js'
@@ -21,9 +22,13 @@ async function withRegistry(site: Site, action: (url: string) => Promise<void>):
     http: { addr: `${new URL(repo).hostname}:0` },
     auth: { htpasswd: { realm: 'lab', path: site.write('htpasswd', htpasswd) } },
   }
-  const registry = spawn('docker-registry', ['serve', site.write('registry.json', JSON.stringify(config))], {
-    stdio: ['ignore', 'ignore', 'pipe'],
-  })
+  const registry = spawn(
+    `${kubernetesTools}/registry/usr/bin/docker-registry`,
+    ['serve', site.write('registry.json', JSON.stringify(config))],
+    {
+      stdio: ['ignore', 'ignore', 'pipe'],
+    },
+  )
   let log = ''
   registry.stderr.on('data', (chunk) => {
     log += chunk
