@@ -47,7 +47,7 @@ export const kubeSilentNodes = defineModule({
     const end = Date.now() + given.timeout * 1000
     let silent = await silentNodes(host, given)
     while (silent.length < given.nodes.length && Date.now() < end) {
-      await setTimeout(2000)
+      await setTimeout(Math.min(2000, end - Date.now()))
       silent = await silentNodes(host, given)
     }
     const reporting = given.nodes.filter((name) => !silent.includes(name))

@@ -169,7 +169,7 @@ const unlisted: Readonly<Record<string, string>> = {
     'k3s_user_kubeconfig',
   ]),
   ...exempt('only reads, and tells what is there', [
-    'kube_schedule_state',
+    ...['kube_schedule_state', 'kube_silent_nodes', 'kube_former_servers'],
     ...['inspect', 'k3s_file_state', 'kube_held_pods', 'k3s_key_check', 'kube_installation'],
     ...[
       'kubeadm_cluster_settings',

@@ -171,6 +171,8 @@ const exemptModules: Readonly<Record<string, string>> = {
   kube_probe: 'collects evidence, and leaves out what it cannot read',
   kube_schedule_state: 'runs as root, and only reports',
   kube_space: 'runs as root, and refuses only a disk that it has measured',
+  kube_silent_nodes: 'asks the cluster',
+  kube_former_servers: 'runs as root, and asks other servers',
   kube_held_pods: 'asks the cluster',
   kube_volumes: 'asks the cluster',
   kubeadm_cluster_info: 'asks the cluster',

@@ -184,13 +184,12 @@ describe('removing a server', () => {
     expect(errorsOf(removed)).toBe('')
     expect(await nodeStatuses()).toEqual(['agent-1 Ready', 'server-2 Ready'])
     expect((await lab.exec('server-1', 'ls /etc/rancher /usr/local/bin/k3s')).code).not.toBe(0)
-    const config = (await lab.exec('agent-1', 'sudo cat /etc/rancher/k3s/config.yaml')).stdout
-    expect(config).toContain(`server: https://${addressOf('server-2')}:6443`)
     expect([await allowedNodes('server-2'), await allowedNodes('agent-1')]).toEqual([
       ['agent-1'],
       ['server-2'],
     ])
     expect([await serviceStartTimes('server-2'), await serviceStartTimes('agent-1')]).toEqual(before)
+    expect((await lab.exec('agent-1', 'sudo timeout 60 systemctl restart k3s-agent')).code).toBe(0)
   })
 
   it('changes nothing on a second run', async () => {

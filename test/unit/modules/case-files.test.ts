@@ -38,6 +38,8 @@ const testedElsewhere: Readonly<Record<string, readonly [why: string, test: stri
   kube_traefik_info: ['a cluster', 'test/integration/roles/kubernetes/helm.test.ts'],
   kube_failed_charts: ['a cluster', 'test/integration/roles/kubernetes/helm.test.ts'],
   kubeadm_images: ['a container runtime', 'test/processes/roles/kubeadm/images.test.ts'],
+  kube_silent_nodes: ['a cluster', 'test/integration/roles/kubernetes/volumes.test.ts'],
+  kube_former_servers: ['a cluster', 'test/integration/roles/kubernetes/volumes.test.ts'],
   kube_held_pods: ['a cluster', 'test/integration/roles/kubernetes/volumes.test.ts'],
   kube_volumes: ['a cluster', 'test/integration/roles/kubernetes/volumes.test.ts'],
   k3s_docker_cluster: ['Docker', 'test/lab/modules/docker.test.ts'],

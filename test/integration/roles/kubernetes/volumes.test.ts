@@ -1,4 +1,4 @@
-import { writeFileSync } from 'node:fs'
+import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { shellNames } from '../../../lab/modules/shells.js'
@@ -132,4 +132,30 @@ test('the plan of an upgrade names the requested APIs that it removes', async ()
   expect(await planTo(37)).toMatch(
     /v1.37.0 removes servicecidrs of networking.k8s.io\/v1beta1, .*counted by s1 since 2\d{3}-\d\d-\d\d \d\d:\d\d UTC/,
   )
+})
+
+test.each(shellNames)(
+  'kube_silent_nodes tells a dead node from one that reports a fault, under %s',
+  async (shell) => {
+    await setStatus('node/a', { conditions: [{ type: 'Ready', status: 'Unknown' }] })
+    await setStatus('node/b', { conditions: [{ type: 'Ready', status: 'False' }] })
+    const args = { nodes: ['a', 'b', 'absent'], kubectl: 'kubectl', timeout: 3 }
+    expect((await run('kube_silent_nodes', args, { shell })).fields).toEqual({ silent: ['a', 'absent'] })
+    const unanswered = { ...args, kubectl: 'false', timeout: 0.1, required: true }
+    await expect(run('kube_silent_nodes', unanswered, { shell })).rejects.toThrow('a, absent, b may work')
+  },
+)
+
+test.each(shellNames)('kube_former_servers asks the saved servers that stay up, under %s', async (shell) => {
+  mkdirSync(join(home(), 'agent/etc'), { recursive: true })
+  writeFileSync(join(home(), 'agent/etc/k3s-agent-load-balancer.json'), '{"ServerAddresses":["[::1]:6443"]}')
+  const ask = (kubectl: string, ...stopped: string[]) =>
+    run(
+      'kube_former_servers',
+      { distribution: 'k3s', data_dir: home(), url: null, stopped, kubectl },
+      { shell },
+    )
+  await expect(ask('true')).rejects.toThrow('still works at https://[::1]:6443')
+  await ask('true', '::1')
+  await ask('false')
 })
