@@ -1,5 +1,5 @@
-import { type Catalogue, consentCodes, problemCodes } from '../../roles/kube_cluster/lib/problem-codes.js'
 import type { ConnectErrorCode } from '../../runner/transport/transport.js'
+import { type Catalogue, consentCodes, problemCodes } from './problem-catalogue.js'
 
 /** The codes that the engine gives. */
 const connectionCodes: Catalogue<`connect-${ConnectErrorCode}`> = {

@@ -1,9 +1,10 @@
 kubeadm_backup_dir: <%= kubeOptionPath(vars.backup ?? vars.kubeadm_fetched_backup, vars.inventory_dir) %>
 kubeadm_restore_manifest: <%= fromJson(readFile(kubeadm_backup_dir + '/manifest.json')) %>
-kubeadm_backup_fits: >-
+kubeadm_backup_fits: <%= kubeadm_backup_problems.length === 0 %>
+kubeadm_backup_problems: >-
   <%= kubeadmRestoreProblems({
     kubeadm_restore_manifest, kubeadm_restore_target, kubeadm_wanted, facts, kube_answering, cluster_context, confirm: cluster_context, kubeadm_gets_cluster
-  }).length === 0 %>
+  }) %>
 kubeadm_restore_problems: >-
   <%= kubeadmRestoreProblems({
     kubeadm_restore_manifest, kubeadm_restore_target, kubeadm_wanted, facts, kube_answering, cluster_context, confirm: kubeadm_confirmed, kubeadm_gets_cluster

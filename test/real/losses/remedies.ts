@@ -61,7 +61,8 @@ async function lastingDiagnosis(cluster: LossyCluster): Promise<Diagnosis | unde
     } = await cluster.status()
     if (problems.length === 0) return undefined
     assert.ok(began < end, `no remedy leads to health:\n${problems.join('\n')}`)
-    if (first === undefined || first.steps[0]!.text.startsWith('Wait ')) continue
+    // A lost node stays Ready for a while after a restore.
+    if (first === undefined || /^(Wait|To keep a working node)\b/.test(first.steps[0]!.text)) continue
     if (!firstSeen.has(first.summary)) firstSeen.set(first.summary, began)
     if (began - firstSeen.get(first.summary)! > patienceMs) return first
   }

@@ -20,7 +20,13 @@ function configs(
       init: 'systemd',
       network: { default_ipv4: { address: '192.0.2.1' } },
     }
-    const magic = { groups, ansible_play_hosts: names, facts, ansible_check_mode: false }
+    const magic = {
+      groups,
+      group_names: ['server'],
+      ansible_play_hosts: names,
+      facts,
+      ansible_check_mode: false,
+    }
     return [name, { vars: { k3s_token_source_host: 's1', ...more, ...vars }, magic }]
   })
   return onEach(roles, Object.fromEntries(given), 'k3s_config') as Record<string, Config>

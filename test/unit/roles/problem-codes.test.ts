@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest'
-import { consentCodes, problemCodes } from '../../../roles/kube_cluster/lib/problem-codes.js'
 import { causes } from '../../../roles/kube_status/lib/diagnosis/types.js'
 import { failedItem } from '../../../runner/engine/task/item.js'
 import { problemFields } from '../../../runner/engine/task/problems.js'
 import { ModuleFailure } from '../../../runner/modules/kit/module.js'
 import { withCode } from '../../../runner/problems.js'
 import { ConnectError } from '../../../runner/transport/transport.js'
+import { consentCodes, problemCodes } from '../../../scripts/docs/problem-catalogue.js'
 import { child, entriesOf, placeOf, readSources, stepsOf, textOf } from '../../../scripts/roles/sources.js'
 
 const sources = readSources()

@@ -6,7 +6,10 @@ import { runModule } from '../../../support/cases.js'
 import { localHost } from '../../../support/local-host.js'
 
 test('search_regex matches a line received from the port', async () => {
-  const server = createServer((socket) => socket.end('SSH-2.0-OpenSSH_9.2\r\n')).listen(0, '127.0.0.1')
+  // The probe may close before it has read the line, which resets the connection.
+  const server = createServer((socket) =>
+    socket.on('error', () => undefined).end('SSH-2.0-OpenSSH_9.2\r\n'),
+  ).listen(0, '127.0.0.1')
   onTestFinished(() => void server.close())
   await once(server, 'listening')
   const { port } = server.address() as AddressInfo

@@ -37,6 +37,8 @@ export const samples: Readonly<Record<string, Sample>> = {
   api_vip_router_id: { api_vip: '192.0.2.9', api_vip_link: { name: 'eth0' }, api_vip_peers: [] },
   cgroup_driver_drain: installed,
   cluster_agents_at_once: spec,
+  cluster_backup_command_timeout: { cluster_backup_command: 'true' },
+  cluster_backup_credentials: { cluster_backup_command: 'true' },
   cluster_backup_interval: { values: ['1h', '6h'] },
   cluster_backup_retention: { cluster_backup_interval: '1h', k3s_is_voter: true },
   cluster_drain: spec,

@@ -80,7 +80,8 @@ describe('a server', () => {
 
   it('does not rejoin if a healthy member has its name', () => {
     const answers = [queryResult('s1', ['s1'], [member('s1'), member('s2', { address: '192.0.2.99' })])]
-    expect(plan([joined('s1'), joined('s2')], { answers }).problems).toMatch(
+    const joining = fresh('s2', { ca: 'ca', state: { begun: 'join' } })
+    expect(plan([joined('s1'), joining], { answers }).problems).toMatch(
       /working node s2 with another address/,
     )
   })

@@ -203,6 +203,7 @@ it('has no step, warning or problem for a converged cluster', () => {
       batches,
       answers: _,
       names: _names,
+      servers: _servers,
       converges: _converges,
       distribution: _distribution,
       ...findings
