@@ -36,7 +36,7 @@
     - include_role: { name: k3s_restore, tasks_from: stop.yaml }
 
 - name: Restore the data on one server
-  vars: { tsplay_topic: step }
+  vars: { kube_phase: restore-restore, tsplay_topic: step }
   hosts: <%= k3s_remaining_servers %>
   become: true
   any_errors_fatal: true
