@@ -27,4 +27,7 @@
 # A host records the other changes only after their wait.
 - include_role: { name: kube_checks, tasks_from: failed }
   vars: { kube_failed_check: ready }
-  when: kube_rollback !== 'done' && vars.kube_turn?.change.keepsKubelet === true && kube_turn.wait !== null && !ansible_check_mode
+  when:
+    # A task may fail before the host has a turn.
+    - (vars.kube_planned_turn ?? vars.kube_own_turn) !== undefined
+    - kube_rollback !== 'done' && kube_turn.change.keepsKubelet === true && kube_turn.wait !== null && !ansible_check_mode
