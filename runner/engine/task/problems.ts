@@ -70,7 +70,12 @@ export function problemFields(
   if (!given && !((failedIn === 'connection' || task.action.kind === 'control') && isShipped)) return {}
   if (connectError === 'host-key-unknown') return { problems: ofMessage(acceptKeys) }
   const ways = isNoAnswer(connectError) && scopeOf(undefined).lookup('tsplay_no_answer')?.value
-  if (Array.isArray(ways)) return { problems: ofMessage(...(hint ? [`hint: ${hint}`] : []), ...ways) }
+  if (Array.isArray(ways))
+    return {
+      problems: ofMessage(...(hint ? [`hint: ${hint}`] : []), ...ways),
+      // The user needs the command for a retry, unless a remedy has it.
+      ...(ways.length > 0 && !ways.some((way: Remedy) => way.repeat) && { isTransient: true }),
+    }
   const problems = given ?? ofMessage()
   const last = problems.at(-1)
   return {
