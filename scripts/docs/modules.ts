@@ -8,7 +8,7 @@ import { moduleAliases, modules } from '../../runner/modules/registry.js'
 import { directiveDocs } from '../../runner/playbook/read/directives.js'
 import { diskFiles } from '../../runner/syntax/files.js'
 
-/** The title of each subject's page. All but the last two are folders of runner/modules/. */
+/** The title of each subject's page. All but the last are folders of runner/modules/. */
 const titles = {
   commands: 'Commands',
   files: 'Files',
@@ -22,27 +22,22 @@ const titles = {
   facts: 'Facts',
   control: 'Control of a run',
   kubernetes: 'Kubernetes and Helm',
-  roles: 'Modules of the cluster roles',
 } as const
 type Subject = keyof typeof titles
 const subjects = Object.keys(titles) as Subject[]
 
-const rolesNote =
-  'The playbooks and roles of tsplay use these modules. Their arguments may change in any release.\n\n'
-
-/** The path of a subject's page below docs/. The private modules of the roles are for contributors. */
-const pathOf = (subject: Subject): string =>
-  subject === 'roles' ? 'contributing/role-modules.md' : `modules/${subject}.md`
+const pathOf = (subject: Subject): string => `modules/${subject}.md`
 
 const hasSource = (folder: string, name: string): boolean =>
   readdirSync(new URL(`../../${folder}`, import.meta.url), { recursive: true, encoding: 'utf8' }).some(
     (file) => `/${file.replaceAll('-', '_')}`.endsWith(`/${name}.ts`),
   )
 
-function subjectOf(name: string): Subject {
+/** The private modules of the roles have no subject, and no page. */
+function subjectOf(name: string): Subject | undefined {
   if (name in controlModules || directiveDocs.some((each) => each.name === name)) return 'control'
-  if (!(name in modules)) return hasSource('roles/kube_modules/library', name) ? 'kubernetes' : 'roles'
-  const folder = subjects.slice(0, -2).find((subject) => hasSource(`runner/modules/${subject}`, name))
+  if (!(name in modules)) return hasSource('roles/kube_modules/library', name) ? 'kubernetes' : undefined
+  const folder = subjects.slice(0, -1).find((subject) => hasSource(`runner/modules/${subject}`, name))
   if (!folder) throw new Error(`the module ${name} has no file of its name in a folder of runner/modules`)
   return folder
 }
@@ -59,8 +54,7 @@ export function modulePages(): Record<string, () => string> {
   return Object.fromEntries([
     [
       'docs/modules.md',
-      () =>
-        [introduction, ...subjects.slice(0, -1).map((each) => indexOf(each, modulesFor(each)))].join('\n'),
+      () => [introduction, ...subjects.map((each) => indexOf(each, modulesFor(each)))].join('\n'),
     ],
     ...subjects.map((each) => [`docs/${pathOf(each)}`, () => subjectPage(each, modulesFor(each))]),
   ])
@@ -70,7 +64,7 @@ const introduction = `# Modules
 
 Modules have the names and arguments of their Ansible counterparts. Unknown and unsupported arguments are reported before any
 task runs. \`tsplay doc MODULE\` prints the same reference in the terminal.
-The shipped roles also have [private modules](contributing/role-modules.md).
+The shipped roles also have private modules, whose arguments may change in any release.
 
 All file paths are on the host unless stated otherwise. Text in files is UTF-8; other bytes are kept.
 
@@ -89,6 +83,5 @@ function subjectPage(subject: Subject, listed: readonly AnyModule[]): string {
   const aliases = (name: string) =>
     Object.keys(moduleAliases).filter((alias) => moduleAliases[alias] === name)
   const sections = listed.map((module) => docMarkdown(module, aliases(module.name)))
-  const note = subject === 'roles' ? rolesNote : ''
-  return `# ${titles[subject]}\n\n${note}[All modules](../modules.md)\n\n${sections.join('\n')}`
+  return `# ${titles[subject]}\n\n[All modules](../modules.md)\n\n${sections.join('\n')}`
 }
