@@ -46,6 +46,7 @@ export const problemCodes: Catalogue = {
   address: ['The address of a node has changed.', 'Give it back, or follow `status`.'],
   'address-in-use': ['Another machine has `api_vip`.', 'Choose a free address.'],
   api: ['No API server answers.', 'Follow the diagnosis of `status`.'],
+  bucket: ['S3 cannot be read, or its snapshots are at risk.', 'Correct the `etcd-s3` settings.'],
   cache: ['An API server has a stalled cache.', 'Restart that server.'],
   certificates: ['Certificates have expired, or expire soon.', 'Run `certificates --rotate`.'],
   'cgroup-driver': [

@@ -9,6 +9,7 @@ import { k3sLosses } from './losses/scenario.js'
 import { secretsSteps } from './objects/packaged.js'
 import { objectsScenario } from './objects/scenario.js'
 import { traefikSteps } from './objects/traefik.js'
+import { offsiteScenario } from './offsite/scenario.js'
 import { describeScenarios, options, type Scenario } from './scenario.js'
 import { installDatabase, installSqlite, removeNameServers } from './services.js'
 import { createByEarlier } from './shared/earlier.js'
@@ -61,6 +62,8 @@ describeScenarios('real', {
   ...Object.fromEntries(names.map((name) => [name, scenarioOf(name)])),
   tutorial: tutorialScenario(build.program),
   losses: k3sLosses,
+  'offsite-etcd': offsiteScenario('etcd'),
+  'offsite-sqlite': offsiteScenario('sqlite'),
   objects: objectsScenario(true),
   encrypted: { ...objectsScenario(true), steps: secretsSteps, afterStep: async () => undefined },
   traefik: { ...objectsScenario(true), steps: traefikSteps, afterStep: async () => undefined },

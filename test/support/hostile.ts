@@ -5,6 +5,8 @@ import { modules } from './library.js'
 
 const key = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ2iYxyZ7mVv8vN1y3rXk5pP0h1fY0bO7tVq9zq0bXyZ'
 
+const deadBucket = { endpoint: '127.0.0.1:1', bucket: 'b', 'access-key': 'k', 'secret-key': 's' }
+
 /** Valid arguments for modules that need more than a name. `$DIR` is the case's directory. It has a file f and a directory d. */
 const validArgsByModule: Readonly<Record<string, readonly object[]>> = {
   apt_repository: [{ repo: 'deb http://127.0.0.1:1/ x main', filename: 'x' }],
@@ -79,6 +81,8 @@ const validArgsByModule: Readonly<Record<string, readonly object[]>> = {
       pki: '$DIR/d',
     },
   ],
+  k3s_bucket_list: [{ settings: deadBucket }],
+  k3s_bucket_download: [{ settings: deadBucket, name: 'a', dest: '$DIR/f' }],
   kube_schedule_state: [{ prefix: '$DIR/d' }],
   kube_space: [{ datastore: '$DIR/d', needs: [{ path: '$DIR/d' }] }],
   kube_manifest_file: [{ path: '$DIR/f' }],

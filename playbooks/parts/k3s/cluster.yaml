@@ -18,7 +18,7 @@
     - import_role: { name: k3s_upgrade, tasks_from: plan }
 
     # An external database may have a cluster already.
-    - include_role: { name: kube_traefik, tasks_from: first-configs }
+    - include_role: { name: k3s_server, tasks_from: new-cluster }
       when: inventory_hostname === k3s_manifest_host && hostvars[k3s_first_server].k3s_due?.change.action === 'create' && !k3s_external_database
 
 # A new cluster starts in parallel once its first server is up; etcd admits one member at a time. Later plays wait for each node.

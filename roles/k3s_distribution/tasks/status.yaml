@@ -20,7 +20,11 @@
   when: kube_answering.includes(inventory_hostname)
   register: kube_status_cache
 
+- include_role: { name: k3s_s3, tasks_from: status }
+  when: facts.k3s.datastore === 'etcd' && facts.k3s.settings['etcd-s3'] === true && kube_answering.length > 0
+
 - name: Check the scheduled backups
-  kube_schedule_state: "<%= { ...k3sScheduleSource(facts.k3s), interval: vars.cluster_backup_interval ?? null } %>"
+  kube_schedule_state: >-
+    <%= { ...k3sScheduleSource(facts.k3s), interval: vars.cluster_backup_interval ?? null, ...(vars.k3s_upload_failure && { copy_failure: vars.k3s_upload_failure }) } %>
   when: facts.k3s.role === 'server' && ['etcd', 'sqlite'].includes(facts.k3s.datastore)
   register: kube_status_backups

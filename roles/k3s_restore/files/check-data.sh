@@ -24,6 +24,9 @@ fi
 
 # k3s stores the cluster's keys under a name that contains the hash of the token.
 keys=$(content | tr -cs 'a-z0-9/' '\n' | grep -oE '/bootstrap/[0-9a-f]{12}')
+case $keys:$file in
+  :*/tsplay-restore/s3/*) refuse 'is damaged, or is not a snapshot of k3s' ;;
+esac
 case $keys in
   '' | *"/$(printf %s "$password" | sha256sum | cut -c 1-12)"*) ;;
   *) refuse "is encrypted with another token: give the token of that time with ${3:-snapshot_token_file}" ;;

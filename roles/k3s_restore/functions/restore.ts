@@ -3,7 +3,7 @@ import { commandText, hostList, optionText } from 'tsplay/kit'
 import type { HostFacts } from 'tsplay/roles/k3s_cluster/lib/types.js'
 import { isSame, type Origin, originProblem } from 'tsplay/roles/kube_backup/lib/origin.js'
 import { isOlder } from 'tsplay/roles/kube_cluster/lib/releases.js'
-import type { Hosts, HostVars, Settings, TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Hosts, HostVars, TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 
 const textOf = (result: { text?: string } | undefined): string | undefined => result?.text?.trim()
 
@@ -55,45 +55,6 @@ export const k3sBackupProblem = pure(
   },
 )
 
-/** Returns each server's snapshot files, as input for the k3s_snapshots module. */
-export const k3sSnapshotServers = pure(
-  (input: {
-    k3s_restore_servers: Hosts
-    hostvars: HostVars<{
-      k3s_snapshot_files?: { files: readonly unknown[] }
-      k3s_restore_state?: TaskResult
-      k3s_upgrade_backup_files?: { files: readonly unknown[] }
-    }>
-    k3s_snapshot_dir: string
-  }) =>
-    input.k3s_restore_servers.flatMap((host) => {
-      const {
-        k3s_snapshot_files: found,
-        k3s_restore_state: state,
-        k3s_upgrade_backup_files: kept,
-      } = input.hostvars[host]!
-      if (found === undefined) return []
-      return [
-        {
-          host,
-          directory: input.k3s_snapshot_dir,
-          files: [...found.files, ...(kept?.files ?? [])],
-          state: state?.text ?? '',
-        },
-      ]
-    }),
-)
-
-const s3Prefix = 'etcd-s3-'
-
-/** Returns the server's S3 settings without the `etcd-s3-` prefix, overridden by `snapshot_s3`. */
-export const k3sS3Settings = pure((input: { k3s_server_settings: Settings; snapshot_s3: Settings }) => {
-  const configured = Object.entries(input.k3s_server_settings)
-    .filter(([key]) => key.startsWith(s3Prefix))
-    .map(([key, value]) => [key.slice(s3Prefix.length), value] as const)
-  return { ...Object.fromEntries(configured), ...input.snapshot_s3 }
-})
-
 /** Returns the token of the restored data, which all nodes must use after the restore. */
 export const k3sRestoreToken = pure(
   ({
@@ -122,16 +83,19 @@ export const k3sRestoreToken = pure(
 
 /** Returns the user-supplied snapshot token. If it lacks the CA hash, the current hash is added and corrected later. */
 export const k3sGivenToken = pure(
-  ({
-    hostvars,
-    k3s_restore_server: server,
-    k3s_current_token: currentToken,
-  }: {
-    hostvars: HostVars<{ k3s_snapshot_token_given?: TaskResult }>
-    k3s_restore_server: string
-    k3s_current_token: Text
-  }) => {
-    const given = textOf(hostvars[server]!.k3s_snapshot_token_given)
+  (
+    {
+      hostvars,
+      k3s_restore_server: server,
+      k3s_current_token: currentToken,
+    }: {
+      hostvars: HostVars<{ k3s_snapshot_token_given?: TaskResult }>
+      k3s_restore_server: string
+      k3s_current_token: Text
+    },
+    ofInventory?: string,
+  ) => {
+    const given = textOf(hostvars[server]!.k3s_snapshot_token_given) ?? ofInventory
     if (given === undefined || given.startsWith('K10')) return given ?? null
     return `${(currentToken ?? 'K10').split('::')[0]}::server:${given}`
   },

@@ -26,7 +26,7 @@ export interface ServerFile {
 const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
 
 /** Parses the timestamp that k3s appends to a snapshot's name. Unlike the mtime, it survives copying the file. */
-const timeIn = (name: string): number | undefined => {
+export const timeIn = (name: string): number | undefined => {
   const found = /-(\d{10})(?:\.zip)?$/.exec(name)?.[1]
   return found === undefined ? undefined : Number(found)
 }
@@ -66,7 +66,7 @@ export function snapshotsInS3(printed: string): readonly Snapshot[] {
   })
 }
 
-/** Builds an entry for an S3 snapshot that could not be listed. The time comes from its name and defaults to `now`. */
+/** Builds an entry for a snapshot in S3. The time comes from its name and defaults to `now`. */
 export const snapshotInS3 = (name: string, now: number): Snapshot => ({
   name,
   host: null,
@@ -96,7 +96,7 @@ export function ownSnapshots(all: readonly Snapshot[], nodes: readonly string[])
 }
 
 /** Servers take scheduled snapshots simultaneously, so snapshots less than this many seconds apart are equally recent. */
-const toleranceSeconds = 60
+export const toleranceSeconds = 60
 
 /**
  * Returns the snapshot with the given name, or the newest one for `latest`. Ties go to the first in the list, so callers must

@@ -1,2 +1,3 @@
 dependencies:
   - k3s_cluster
+  - k3s_s3

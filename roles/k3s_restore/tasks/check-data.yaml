@@ -3,6 +3,15 @@
   file: { path: <%= k3s_restore_upload_dir %>, state: directory, mode: '0700' }
   when: backup !== null
 
+- name: Get the snapshot from S3
+  when: k3s_restore_downloads
+  block:
+    - name: Create a directory for the snapshot
+      file: { path: <%= k3s_download_dir %>, state: directory, mode: '0700' }
+
+    - import_role: { name: k3s_s3, tasks_from: download }
+      vars: { k3s_bucket_object: <%= k3s_snapshot.name %>, k3s_bucket_dest: <%= k3s_restore_source_path %> }
+
 - name: Copy the backup to the server
   copy: { src: '<%= k3s_backup_path %>/<%= k3s_restore_data %>', dest: <%= k3s_restore_source_path %>, mode: '0600' }
   diff: false
@@ -15,7 +24,7 @@
   timeout: <%= k3s_reset_timeout %>
   check_mode: false
   changed_when: false
-  when: backup === null || !ansible_check_mode
+  when: (backup === null && !k3s_restore_downloads) || !ansible_check_mode
   register: k3s_data_problem
 
 - name: Refuse data that cannot be restored

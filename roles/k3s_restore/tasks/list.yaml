@@ -9,5 +9,5 @@
   when: "!vars.tsplay_result"
 
 - name: Set the result of the command
-  set_summary: { title: Result, lines: <%= k3s_snapshot_choice.table %>, empty: <%= k3s_snapshot_choice.entries.length === 0 %>, data: { snapshots: <%= k3s_snapshot_choice.entries %> } }
+  set_summary: { title: Result, lines: <%= k3s_snapshot_choice.table %>, empty: <%= k3s_snapshot_choice.entries.length === 0 %>, data: <%= k3s_snapshot_choice.data %> }
   when: vars.tsplay_result === true

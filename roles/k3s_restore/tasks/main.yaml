@@ -30,14 +30,21 @@
 - import_tasks: backup.yaml
   when: backup !== null
 
+# prepare.yaml overrides k3s_version.
 - name: Note the servers without k3s
-  set_fact: { k3s_is_new_server: <%= facts.k3s.role === null %> }
+  set_fact: { k3s_is_new_server: <%= facts.k3s.role === null %>, k3s_inventory_release: <%= k3s_version %> }
 
-# A snapshot does not tell which version wrote it.
+- name: Refuse to guess the version of a snapshot
+  fail:
+    code: restore-target
+    msg: the servers are empty, and a snapshot does not tell which version of k3s wrote it
+    remedies: [Set k3s_version to the version that the cluster had]
+  when: k3s_is_restore_server && k3s_is_new_server && k3s_new_release === null
+
 - name: Check that the host can be a server
   assert:
     code: restore-target
-    that: "k3s_is_new_server ? !k3s_is_restore_server || snapshot === null : facts.k3s.installed !== null && facts.k3s.role === 'server'"
+    that: k3s_is_new_server || (facts.k3s.installed !== null && facts.k3s.role === 'server')
     fail_msg: <%= inventory_hostname %> is not a k3s server yet
     remedies: [{ text: 'Restore a backup instead, or create the cluster first', command: cluster, limit: <%= server_group %> }]
     quiet: true
@@ -87,6 +94,12 @@
 - include_tasks: check-data.yaml
   vars: { tsplay_topic: step }
   when: k3s_is_restore_server && k3s_restore_stage !== 'reset' && k3s_restore_source === 'file'
+
+- name: Warn of a snapshot that cannot be checked
+  debug:
+    msg: >-
+      tsplay has no keys for S3, so k3s downloads the snapshot only after the nodes have stopped. To check it first, give the keys in snapshot_s3
+  when: k3s_is_restore_server && k3s_restore_stage !== 'reset' && k3s_restore_source === 's3'
 
 - name: Store the node name and the start time of the restore
   set_fact:

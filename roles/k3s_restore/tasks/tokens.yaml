@@ -60,6 +60,14 @@
     remedies: [Write the token that the cluster had at that time into the file, Or restore another backup]
   when: k3s_is_restore_server && k3s_restore_token !== null && k3s_restore_password === ''
 
+- name: Refuse a snapshot without its token
+  fail:
+    code: unusable-backup
+    msg: k3s needs the token of the cluster to decrypt the snapshot, and <%= inventory_hostname %> has none
+    remedies:
+      - { text: 'Name the file token of any backup, or a file with the token of an agent', repeat: true, options: { snapshot_token_file: FILE } }
+  when: k3s_is_restore_server && k3s_is_new_server && k3s_restore_token === null
+
 # Without a token of their own, the data and the server keep the present one.
 - name: Refuse an empty token
   fail: { code: token, problems: "<%= k3sServersWithoutToken([inventory_hostname], hostvars) %>" }

@@ -11,7 +11,7 @@ k3s_starts_before_api: <%= k3s_server_role === 'etcd' && k3s_restore_api_host !=
 # Restoring to empty hosts.
 k3s_new_servers: <%= k3s_restore_servers.filter(host => hostvars[host].k3s_is_new_server) %>
 k3s_has_new_servers: <%= k3s_new_servers.length > 0 %>
-k3s_new_release: <%= k3s_restore_release ?? hostvars[k3s_restore_server].facts.k3s.installed %>
+k3s_new_release: <%= k3s_restore_release ?? hostvars[k3s_restore_server].facts.k3s.installed ?? hostvars[k3s_restore_server].k3s_inventory_release %>
 k3s_compared_settings: "<%= facts.k3s.role === null ? k3sMasked(k3s_next.settings) : facts.k3s.settings %>"
 k3s_new_token: "<%= k3s_is_restore_server ? (k3s_token_given ? k3s_restore_password : '') : hostvars[k3s_restore_server].k3s_restored_token.text.trim() %>"
 k3s_new_config: >-
@@ -38,20 +38,22 @@ k3s_restore_data: >-
 
 # Restoring from a k3s snapshot.
 k3s_snapshot_dir: <%= k3s_settings['etcd-snapshot-dir'] ?? k3s_data_dir + '/server/db/snapshots' %>
-k3s_snapshot_servers: <%= k3sSnapshotServers({ k3s_restore_servers, hostvars, k3s_snapshot_dir }) %>
+k3s_snapshot_servers: <%= k3sSnapshotServers({ k3s_restore_servers, hostvars, k3s_snapshot_dir }, k3s_download_dir) %>
 k3s_snapshot_nodes: >-
   <%= k3s_servers.map(host => ansible_play_hosts.includes(host) ? hostvars[host].k3s_node_name : host.toLowerCase()) %>
 k3s_snapshot: >-
   <%= snapshot === null ? null : hostvars[k3s_restore_servers[0]].k3s_snapshot_choice?.chosen ?? null %>
 k3s_snapshot_token_path: <%= hostvars[k3s_restore_servers[0]].k3s_snapshot_choice?.token_file ?? null %>
-# The server's S3 settings without the etcd-s3- prefix, overridden by snapshot_s3.
-k3s_s3_settings: "<%= k3sS3Settings({ k3s_server_settings: k3sWithSecrets(k3s_server_settings, k3s_user_config, k3s_args), snapshot_s3 }) %>"
-k3s_uses_s3: <%= k3s_server_settings['etcd-s3'] === true || Object.keys(snapshot_s3).length > 0 %>
+# Whether tsplay has the keys of the bucket. Otherwise k3s downloads the snapshot, during its reset.
+k3s_reads_bucket: <%= k3sHasBucketKeys(k3s_bucket_settings) %>
+k3s_unread_secret: "<%= k3s_bucket_settings.bucket === undefined ? k3s_bucket_secret_name : null %>"
+k3s_restore_downloads: <%= k3s_snapshot?.host === null && k3s_reads_bucket %>
+k3s_download_dir: <%= k3s_restore_upload_dir %>/s3
 k3s_restore_s3_settings: >-
-  <%= Object.fromEntries(Object.entries(snapshot_s3).map(([key, value]) => ['etcd-s3-' + key, value])) %>
+  <%= k3s_restore_source === 's3' ? Object.fromEntries(Object.entries(k3s_bucket_settings).map(([key, value]) => ['etcd-s3-' + key, value])) : {} %>
 
 k3s_restore_kind: <%= k3s_restore_manifest?.datastore ?? k3s_snapshot?.datastore ?? 'etcd' %>
-k3s_restore_source: "<%= from !== null ? 'own' : k3s_snapshot?.host === null ? 's3' : 'file' %>"
+k3s_restore_source: "<%= from !== null ? 'own' : k3s_snapshot?.host === null && !k3s_restore_downloads ? 's3' : 'file' %>"
 k3s_restore_release: <%= k3s_restore_manifest?.version ?? k3s_snapshot?.release ?? null %>
 k3s_restore_changes_release: <%= k3sRestoreSwitches({ k3s_restore_release, kube_is_server, facts }) %>
 k3s_restore_upload_dir: <%= k3s_data_dir %>/server/tsplay-restore
@@ -61,7 +63,7 @@ k3s_restore_id: >-
   <%= from !== null ? 'from-' + from : k3s_restore_manifest?.time ?? 'snapshot-' + k3s_snapshot.name %>
 k3s_restore_suffix: before-<%= k3s_restore_id.replaceAll(':', '') %>
 k3s_restore_source_path: >-
-  <%= backup === null ? k3s_snapshot?.path ?? '' : k3s_restore_upload_dir + '/' + k3s_restore_data %>
+  <%= backup !== null ? k3s_restore_upload_dir + '/' + k3s_restore_data : (k3s_restore_downloads ? k3s_download_dir + '/' : '') + (k3s_snapshot?.path ?? '') %>
 # The arguments of reset-etcd.sh.
 k3s_etcd_reset_args:
   - <%= k3s_binary_path %>
@@ -81,7 +83,8 @@ k3s_restore_needs_stop: <%= !['reset', 'aside'].includes(k3s_restore_stage) || f
 k3s_restore_token: <%= k3sRestoreToken({ k3s_given_token, hostvars, k3s_restore_server }) %>
 k3s_restore_password: <%= (k3s_restore_token ?? '').replace(/^K10[0-9a-f]*::[^:]*:/, '') %>
 # The user-supplied token. Its CA hash may be missing, and is corrected later.
-k3s_given_token: <%= k3sGivenToken({ hostvars, k3s_restore_server, k3s_current_token }) %>
+k3s_given_token: "<%= k3sGivenToken({ hostvars, k3s_restore_server, k3s_current_token }, k3s_takes_inventory_token ? `${token}` : undefined) %>"
+k3s_takes_inventory_token: <%= snapshot !== null && k3s_token_given && k3s_snapshot_token_path === null %>
 # K10<CA hash>, available once the restored server is running.
 k3s_restored_hash: <%= /^K10[0-9a-f]+/.exec(hostvars[k3s_restore_server].k3s_restored_token?.text ?? '')?.[0] ?? null %>
 k3s_current_token: <%= k3sPresentToken({ k3s_restore_resumes, hostvars, k3s_restore_server, k3s_servers }) %>

@@ -1,3 +1,5 @@
+import { readFileSync } from 'tsplay/kit'
+import type { Identity } from 'tsplay/roles/kube_cluster/lib/identity.js'
 import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { Results as OwnershipResults } from 'tsplay/roles/kube_ownership/interface.js'
 import { identityOfBackup, isSame } from '../lib/origin.js'
@@ -10,4 +12,12 @@ export function kubeHasBackupCa(
 ): boolean {
   const identity = identityOfBackup(directory)
   return hosts.some((host) => isSame(identity, hostvars[host]!.kube_owner?.cluster ?? null))
+}
+
+/** Whether the k3s token in a file has the hash of this CA. For a chain, k3s hashes the root, which other clusters may share. */
+export function kubeHasTokenCa(file: string, identity: Identity | null): boolean {
+  const [whole, ...more] = identity?.related ?? []
+  return (
+    whole !== undefined && more.length === 0 && readFileSync(file, 'utf8').trim().startsWith(`K10${whole}::`)
+  )
 }

@@ -42,7 +42,7 @@ export interface ScheduleState {
   /** Since when the timer, or k3s, runs. */
   readonly since: number | null
   readonly hasFailed: boolean
-  /** Why `cluster_backup_command` has failed. */
+  /** Why `cluster_backup_command`, or the upload to S3, has failed. */
   readonly copyFailure?: string | undefined
   /** Whether daylight saving time has begun or ended since the newest backup. */
   readonly hasShifted?: boolean

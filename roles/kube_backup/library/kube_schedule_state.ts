@@ -30,8 +30,9 @@ export const kubeScheduleState = defineModule({
     prefix: text.describe('The start of the paths of the backups. They end with a digit, `Z` or `.zip`.'),
     unit: text.default('tsplay-backup.timer').describe('The timer, or the service that takes them itself.'),
     interval: text.nullable().default(null).describe('`cluster_backup_interval`'),
+    copy_failure: text.optional().describe('Why the newest was not copied, if k3s itself copies it.'),
   }),
-  async probe(host, { prefix, unit, interval }) {
+  async probe(host, { prefix, unit, interval, copy_failure }) {
     const output = outputText((await host.query(script({ prefix, unit }))).stdout)
     const read = (key: string): number | null =>
       Number(new RegExp(`^${key} (\\d+)$`, 'm').exec(output)?.[1]) || null
@@ -40,7 +41,7 @@ export const kubeScheduleState = defineModule({
       newest: read('newest'),
       since: read('since'),
       hasShifted: read('shifted') !== null,
-      copyFailure: /^copy (.+)$/m.exec(output)?.[1],
+      copyFailure: copy_failure ?? /^copy (.+)$/m.exec(output)?.[1],
       hasFailed: read('failed') !== null,
     }
     return {

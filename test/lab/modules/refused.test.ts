@@ -168,6 +168,10 @@ const unlisted: Readonly<Record<string, string>> = {
   ...exempt('warns instead of failing, because kubectl for the login user is optional', [
     'k3s_user_kubeconfig',
   ]),
+  ...exempt('returns its problem, which no_log would hide in a failure', [
+    'k3s_bucket_list',
+    'k3s_bucket_download',
+  ]),
   ...exempt('only reads, and tells what is there', [
     ...['kube_schedule_state', 'kube_silent_nodes', 'kube_former_servers'],
     ...['inspect', 'k3s_file_state', 'kube_held_pods', 'k3s_key_check', 'kube_installation'],

@@ -171,6 +171,8 @@ const exemptModules: Readonly<Record<string, string>> = {
   kube_probe: 'collects evidence, and leaves out what it cannot read',
   kube_schedule_state: 'runs as root, and only reports',
   kube_space: 'runs as root, and refuses only a disk that it has measured',
+  k3s_bucket_list: 'asks S3',
+  k3s_bucket_download: 'has no probe',
   kube_silent_nodes: 'asks the cluster',
   kube_former_servers: 'runs as root, and asks other servers',
   kube_held_pods: 'asks the cluster',
@@ -273,6 +275,7 @@ const modulesWithoutQuery: Readonly<Record<string, string>> = {
   kubeadm_leave: 'the same',
   kubeadm_step: 'the same',
   kube_checkpoint: 'the same',
+  k3s_bucket_download: 'always downloads',
   tempfile: 'always makes another one',
   wait_for_connection: 'is what waits until there is an answer',
 }

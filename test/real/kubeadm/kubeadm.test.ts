@@ -2,6 +2,7 @@ import { expect } from 'vitest'
 import { kubeadmLosses } from '../losses/scenario.js'
 import { packets } from '../network/packets.js'
 import { objectsScenario } from '../objects/scenario.js'
+import { offsiteScenario } from '../offsite/scenario.js'
 import { describeScenarios, options, type Scenario } from '../scenario.js'
 import { createByEarlier } from '../shared/earlier.js'
 import { sharedSteps } from '../shared/steps.js'
@@ -156,6 +157,7 @@ describeScenarios(
     ...Object.fromEntries([...all, ['effects', effectsScenario] as const]),
     objects: objectsScenario(false),
     losses: kubeadmLosses,
+    offsite: offsiteScenario('kubeadm'),
   },
   ['daily'],
 )

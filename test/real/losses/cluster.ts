@@ -99,8 +99,13 @@ export class LossyCluster extends Cluster {
   }
 
   /** Creates the cluster, with a Secret and a file in a volume. */
-  async create(servers: readonly string[], agents: readonly string[]): Promise<void> {
+  async create(
+    servers: readonly string[],
+    agents: readonly string[],
+    vars: Record<string, unknown> = {},
+  ): Promise<void> {
     this.configure(servers, agents)
+    this.set(vars)
     if (!isKubeadm(this))
       this.set({
         kubeadm_timeout: undefined,

@@ -8,7 +8,7 @@ import { recover } from './remedies.js'
 import { lossCases } from './table.js'
 import { refusesSecondCluster, whileClientWrites, withoutEachServer } from './without-server.js'
 
-const { program } = buildIn(resolve(options.tsplay ?? resolve(import.meta.dirname, '../../..')))
+export const { program } = buildIn(resolve(options.tsplay ?? resolve(import.meta.dirname, '../../..')))
 
 const steps: Scenario<LossyCluster>['steps'] = {
   create: (cluster) => cluster.create(['server-1', 'server-2', 'server-3'], ['agent-1', 'agent-2']),

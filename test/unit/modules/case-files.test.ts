@@ -32,6 +32,8 @@ const testedElsewhere: Readonly<Record<string, readonly [why: string, test: stri
   kube_probe: ['a node', 'test/unit/roles/status/modules.test.ts'],
   kube_schedule_state: ['old files', 'test/unit/roles/status/modules.test.ts'],
   kube_space: ['a full disk', 'test/unit/roles/status/modules.test.ts'],
+  k3s_bucket_list: ['a bucket', 'test/processes/roles/bucket.test.ts'],
+  k3s_bucket_download: ['a bucket', 'test/processes/roles/bucket.test.ts'],
   k3s_disabled_components: ['a manifest of k3s', 'test/unit/roles/machines/node-files.test.ts'],
   kube_manifest_file: ['a manifest of k3s', 'test/unit/roles/machines/node-files.test.ts'],
   kube_objects: ['a cluster', 'test/integration/roles/kubernetes/helm.test.ts'],

@@ -105,7 +105,11 @@ export const describeSingle = ({ lab, k3s }: OperatedCluster): void => {
       // k3s itself can only list S3 snapshots while it is running.
       const key = '<Key>shop/etcd-snapshot-old-1790000000</Key><Size>2097152</Size>'
       const bucket = createServer((request, response) =>
-        response.end(request.url!.startsWith('/b?') ? `<Contents>${key}</Contents>` : ''),
+        response.end(
+          request.url!.startsWith('/b?')
+            ? `<ListBucketResult><Contents>${key}</Contents></ListBucketResult>`
+            : '',
+        ),
       ).listen(0, '0.0.0.0')
       await once(bucket, 'listening')
       const controller = lab.hosts.find(({ name }) => name === host)!.address.replace(/\d+$/, '1')

@@ -6,10 +6,9 @@ import {
   k3sRestoreProblem,
   k3sRestoreReport,
   k3sRestoreToken,
-  k3sS3Settings,
-  k3sSnapshotServers,
   k3sTokenChanges,
 } from '../../../../roles/k3s_restore/functions/restore.js'
+import { k3sSnapshotServers } from '../../../../roles/k3s_restore/functions/snapshots.js'
 import { vars } from './given.js'
 
 it.each([
@@ -100,12 +99,6 @@ describe('restore tokens', () => {
     expect(changes('K10a::server:x', 'K10a::server:x')).toEqual([])
     expect(changes(null, 'K10a::server:x')).toEqual([])
   })
-})
-
-it('strips the prefix of S3 settings and lets snapshot_s3 override them', () => {
-  const configured = { 'etcd-s3-bucket': 'a', 'etcd-s3-region': 'r', 'etcd-s3': true }
-  const settings = k3sS3Settings(vars({ k3s_server_settings: configured, snapshot_s3: { bucket: 'b' } }))
-  expect(settings).toEqual({ bucket: 'b', region: 'r' })
 })
 
 it('includes only the servers that listed their snapshots', () => {

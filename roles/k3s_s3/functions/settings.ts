@@ -1,0 +1,57 @@
+import { pure } from 'tsplay'
+import type { Settings, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import { readEnvironment } from 'tsplay/roles/kube_ownership/lib/k3s/service.js'
+import { bucketOf } from '../lib/bucket.js'
+
+const prefix = 'etcd-s3-'
+
+const withoutPrefix = (settings: Settings): Settings =>
+  Object.fromEntries(
+    Object.entries(settings).flatMap(([key, value]) =>
+      key.startsWith(prefix) && key !== `${prefix}config-secret` ? [[key.slice(prefix.length), value]] : [],
+    ),
+  )
+
+/** Returns the name of the Secret with the settings of S3, or null. k3s ignores it beside any other such setting. */
+export const k3sBucketSecretName = pure(
+  (settings: Settings): Text =>
+    Object.keys(withoutPrefix(settings)).length === 0
+      ? String(settings[`${prefix}config-secret`] ?? '') || null
+      : null,
+)
+
+function inSecret(json: string): Settings {
+  const data: Record<string, string> = JSON.parse(json || '{}').data ?? {}
+  // As a setting, the CA is in base64 too.
+  const decoded = Object.entries(data).map(([key, value]) => [
+    key,
+    key === `${prefix}endpoint-ca` ? value : Buffer.from(value, 'base64').toString(),
+  ])
+  return Object.fromEntries(decoded.filter(([key]) => key !== `${prefix}endpoint-ca-name`))
+}
+
+function inEnvironment(lines: readonly string[]): Settings {
+  const { AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY, AWS_SESSION_TOKEN } = readEnvironment(lines.join('\n'))
+  const keys = {
+    'access-key': AWS_ACCESS_KEY_ID,
+    'secret-key': AWS_SECRET_ACCESS_KEY,
+    'session-token': AWS_SESSION_TOKEN,
+  }
+  return Object.fromEntries(Object.entries(keys).filter(([, value]) => value))
+}
+
+/**
+ * Returns the settings of S3, without their prefix. Later sources win.
+ * @param secret the Secret of `etcd-s3-config-secret` as JSON, or nothing
+ */
+export const k3sBucketSettings = pure(
+  (environment: readonly string[], secret: string, server: Settings, given: Settings): Settings => ({
+    ...inEnvironment(environment),
+    ...withoutPrefix(inSecret(secret)),
+    ...withoutPrefix(server),
+    ...given,
+  }),
+)
+
+/** Whether tsplay itself can read the bucket. */
+export const k3sHasBucketKeys = pure((settings: Settings): boolean => bucketOf(settings) !== undefined)

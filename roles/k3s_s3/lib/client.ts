@@ -1,0 +1,138 @@
+import { get as getHttp, type IncomingMessage } from 'node:http'
+import { get as getHttps } from 'node:https'
+import { text } from 'node:stream/consumers'
+import type { ApplyHost, ProbeHost } from 'tsplay'
+import { joinWords, outputText, shellScript } from 'tsplay/kit'
+import { BucketError, parseListing, refusedRequest, type StoredObject } from './answers.js'
+import { type Bucket, listingUrl } from './bucket.js'
+
+/** Reads from a bucket. Both functions throw a BucketError for a refused or failed request. */
+export interface Client {
+  read(url: string): Promise<string>
+  /** Writes a file of the server. */
+  save(host: ApplyHost, url: string, path: string): Promise<void>
+}
+
+const toolsScript = shellScript(
+  'k3s-bucket-tools',
+  'probe',
+  ['authorities'],
+  `if command -v curl >/dev/null 2>&1; then echo curl; else echo none; fi
+eval "set -- $authorities"
+for each; do
+  if [ -f "$each" ]; then cat -- "$each"; else printf %s "$each" | base64 -d 2>/dev/null; fi
+  echo
+done`,
+)
+
+/** The options come on stdin, because the URL has the signature. The last line of the output is the status. */
+const curlScript = shellScript(
+  'k3s-bucket-curl',
+  'probe',
+  ['ca', 'output'],
+  `umask 077
+set -- -q -sS -K - -o "$output" -w '\\n%{http_code}'
+[ -z "$ca" ] || set -- "$@" --cacert /dev/fd/3
+curl "$@" 3<<END
+$ca
+END`,
+)
+
+const bodyScript = shellScript('k3s-bucket-body', 'probe', ['path'], 'head -c 4096 -- "$path"')
+
+function curlClient(prober: ProbeHost, bucket: Bucket, ca: string, seconds: number): Client {
+  const request = async (host: ProbeHost, url: string, output: string) => {
+    const options = [
+      `url = ${JSON.stringify(url)}`,
+      'globoff',
+      `connect-timeout = ${seconds}`,
+      `speed-time = ${seconds}`,
+      'speed-limit = 1024',
+      ...(bucket.verifies ? [] : ['insecure']),
+      ...(bucket.proxy ? [`proxy = ${JSON.stringify(bucket.proxy === 'none' ? '' : bucket.proxy)}`] : []),
+    ]
+    const { code, stdout, stderr } = await host.run(curlScript({ ca, output }, { stdin: options.join('\n') }))
+    if (code !== 0)
+      throw new BucketError(
+        outputText(stderr)
+          .split('\n')[0]!
+          .replace(/^curl: \(\d+\) /, ''),
+      )
+    const printed = outputText(stdout)
+    return { status: Number(printed.slice(printed.lastIndexOf('\n') + 1)), body: printed }
+  }
+  return {
+    async read(url) {
+      const { status, body } = await request(prober, url, '-')
+      if (status !== 200) throw refusedRequest(status, body)
+      return body
+    },
+    async save(host, url, path) {
+      const { status } = await request(host, url, path)
+      if (status !== 200)
+        throw refusedRequest(status, outputText((await host.run(bodyScript({ path }))).stdout))
+    },
+  }
+}
+
+function controllerClient({ verifies }: Bucket, ca: string, seconds: number): Client {
+  const request = async <T>(url: string, consume: (body: IncomingMessage) => Promise<T>): Promise<T> => {
+    const get = url.startsWith('https:') ? getHttps : getHttp
+    const options = { agent: false, timeout: seconds * 1000, rejectUnauthorized: verifies, ...(ca && { ca }) }
+    try {
+      const response = await new Promise<IncomingMessage>((resolve, reject) => {
+        const sent = get(url, options, resolve).on('error', reject)
+        sent.on('timeout', () => sent.destroy(new Error(`no answer in ${seconds} s`)))
+      })
+      if (response.statusCode !== 200) throw refusedRequest(response.statusCode!, await text(response))
+      return await consume(response)
+    } catch (error) {
+      if (error instanceof BucketError) throw error
+      const { message, code } = error as NodeJS.ErrnoException
+      throw new BucketError(`${message || code} (your machine has asked, because the server has no curl)`)
+    }
+  }
+  return {
+    read: (url) => request(url, text),
+    save: (host, url, path) => request(url, (body) => host.upload(body, path)),
+  }
+}
+
+/**
+ * The server asks with its curl, because the bucket may be in its private network. Without curl, the controller asks.
+ * @param seconds the longest wait for a connection or for data
+ */
+export async function clientOf(host: ProbeHost, bucket: Bucket, seconds: number): Promise<Client> {
+  if (!URL.canParse(bucket.origin) || new URL(bucket.origin).pathname !== '/')
+    throw new BucketError('etcd-s3-endpoint must be a host with an optional port, without a scheme or a path')
+  const printed = outputText(
+    (await host.query(toolsScript({ authorities: joinWords(bucket.authorities) }))).stdout,
+  )
+  const ca = printed.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g)?.join('\n') ?? ''
+  if (bucket.verifies && bucket.authorities.length > 0 && ca === '')
+    throw new BucketError(`${host.name} has no certificate in the file of etcd-s3-endpoint-ca`)
+  return printed.startsWith('curl')
+    ? curlClient(host, bucket, ca, seconds)
+    : controllerClient(bucket, ca, seconds)
+}
+
+/** A page has up to 1,000 objects. */
+const maxPages = 100
+
+export async function listObjects(client: Client, bucket: Bucket): Promise<StoredObject[]> {
+  const all: StoredObject[] = []
+  let page: string | undefined
+  for (let count = 0; count < maxPages; count++) {
+    const { objects, next } = parseListing(await client.read(listingUrl(bucket, new Date(), page)))
+    all.push(...objects)
+    if (next === undefined) return all
+    page = next
+  }
+  throw new BucketError(`its listing has more than ${maxPages} pages`)
+}
+
+/** Returns the message for a BucketError, and throws any other error. */
+export function problemOf({ location }: Bucket, error: unknown): string {
+  if (error instanceof BucketError) return `${location} cannot be read: ${error.message}`
+  throw error
+}

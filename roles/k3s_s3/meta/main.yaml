@@ -1,0 +1,2 @@
+dependencies:
+  - k3s_cluster

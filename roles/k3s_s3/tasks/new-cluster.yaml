@@ -1,0 +1,11 @@
+- name: List the folder of the new cluster in S3
+  k3s_bucket_list: { settings: <%= k3s_bucket_settings %>, timeout: <%= k3s_bucket_timeout %> }
+  no_log: true
+  register: k3s_bucket_listing
+
+- name: Warn of snapshots that the new cluster would prune
+  k3s_bucket_warnings:
+    settings: <%= k3s_server_settings %>
+    objects: <%= k3s_bucket_listing.objects %>
+    problem: <%= k3s_bucket_listing.problem %>
+    has_token: <%= k3s_token_given %>
