@@ -8,7 +8,7 @@ import { join } from 'node:path'
 export async function startMirror(dir: string) {
   const [served, damaged] = [[] as string[], new Set<string>()]
   const server = createServer(({ url = '', method }, response) => {
-    const path = join('/', decodeURIComponent(url)).slice(1)
+    const path = join('/', decodeURIComponent(url.split('?')[0]!)).slice(1)
     if (method === 'GET') served.push(path)
     if (path.endsWith('.json')) response.setHeader('Content-Type', 'application/json')
     if (damaged.has(path)) response.end('damaged')

@@ -116,6 +116,33 @@ it('a kubeconfig keeps the address of --server', async () => {
   )
 })
 
+it.each([
+  ['is missing', 'missing-1790000000', {}, 'bucket'],
+  ['is damaged', 'damaged-1790000000', {}, 'unusable-backup'],
+  ['is in a dead bucket', 'latest', { endpoint: '127.0.0.1:1' }, 'bucket'],
+])('a restore stops no node if its snapshot in S3 %s', async (_, name, settings, code) => {
+  mirror.damaged.add('b/damaged-1790000000')
+  const keys = { 'access-key': 'k', 'secret-key': 's' }
+  const snapshot_s3 = {
+    endpoint: new URL(mirror.url).host,
+    insecure: true,
+    bucket: 'b',
+    ...keys,
+    ...settings,
+  }
+  const processes = () =>
+    Promise.all(
+      ['server-1', 'agent-1'].map((host) => k3s.sh(host, 'systemctl show -P MainPID k3s k3s-agent')),
+    )
+  const before = await processes()
+  const { output } = await run(`restore --snapshot ${name} --confirm tsplay-lab --output jsonl`, {
+    snapshot_s3,
+  })
+  expect(output).toMatch(new RegExp(`"problems":\\[{[^\\]]*"code":"${code}"`))
+  expect(await processes()).toEqual(before)
+  expect((await k3s.sh('server-1', 'find /var/lib/rancher -path "*/tsplay-restore/*" -type f')).text).toBe('')
+})
+
 describe('cluster_backup_command', () => {
   const key = `hunter2 '$(id)' "x"`
   const settings = {
