@@ -11,17 +11,21 @@ import {
   withCode,
 } from 'tsplay/kit'
 import { endpointOf } from 'tsplay/roles/kube_cluster/lib/address.js'
-import { kubectl, kubectlFunction, kubectlLine } from 'tsplay/roles/kube_modules/lib/args.js'
+import { kubectl, kubectlLine } from 'tsplay/roles/kube_modules/lib/args.js'
 
 const readScript = shellScript('kube-saved-servers', 'probe', ['file'], '[ ! -e "$file" ] || cat -- "$file"')
 
+/** A missing client must not look like a dead server. */
 const askScript = shellScript(
   'kube-former-servers',
   'probe',
-  ['kubectl', 'urls', 'limit'],
-  `${kubectlFunction}eval "set -- $urls"
+  ['client', 'urls', 'before', 'after'],
+  `ask() { eval "$client \\"\\$1\\""; }
+eval "set -- $client"
+[ -z "$urls" ] || command -v "$1" >/dev/null 2>&1 || { echo "$1 is missing, so the former servers cannot be asked" >&2; exit 1; }
+eval "set -- $urls"
 for url; do
-  { kube get --raw /readyz "--server=$url" "--request-timeout=$limit" >/dev/null 2>&1 && echo "$url"; } &
+  { ask "$before$url$after" </dev/null >/dev/null 2>&1 && echo "$url"; } &
 done
 wait`,
 )
@@ -38,12 +42,28 @@ async function savedServers(host: ProbeHost, dataDir: string): Promise<string[]>
   }
 }
 
-const k3sLogin = (dataDir: string): string[] => [
-  '--kubeconfig=/dev/null',
-  `--certificate-authority=${dataDir}/agent/server-ca.crt`,
-  `--client-certificate=${dataDir}/agent/client-kubelet.crt`,
-  `--client-key=${dataDir}/agent/client-kubelet.key`,
-]
+const k3sRequest = (command: string, dataDir: string, limit: number) => ({
+  client: `${command} ${joinWords([
+    '--kubeconfig=/dev/null',
+    `--certificate-authority=${dataDir}/agent/server-ca.crt`,
+    `--client-certificate=${dataDir}/agent/client-kubelet.crt`,
+    `--client-key=${dataDir}/agent/client-kubelet.key`,
+    `--request-timeout=${limit}s`,
+    ...['get', '--raw', '/readyz'],
+  ])}`,
+  before: '--server=',
+  after: '',
+})
+
+/** An agent of kubeadm has no kubectl. */
+const kubeadmRequest = (ca: string, dataDir: string, limit: number) => ({
+  client: joinWords([
+    ...['curl', '-fs', '--globoff', '--noproxy', '*', '--max-time', String(limit)],
+    ...['--cacert', ca, '--cert', `${dataDir}/pki/kubelet-client-current.pem`],
+  ]),
+  before: '',
+  after: '/readyz',
+})
 
 export const kubeFormerServers = defineModule({
   name: 'kube_former_servers',
@@ -60,21 +80,21 @@ export const kubeFormerServers = defineModule({
     url: text.nullable().describe('The URL that the agent joins.'),
     stopped: z.array(text).describe('The addresses of the servers that the restore stops.'),
     kubectl,
+    ca: path.default('/etc/kubernetes/pki/ca.crt').describe('With kubeadm, the CA of the cluster.'),
     timeout: seconds.default(5).describe('Time limit of each request, in seconds.'),
   }),
-  async probe(host, { distribution, data_dir: dataDir, url, stopped, kubectl, timeout }) {
+  async probe(host, { distribution, data_dir: dataDir, url, stopped, kubectl, ca, timeout }) {
     const isK3s = distribution === 'k3s'
     const known = new Set([
       ...(url === null ? [] : [url]),
       ...(isK3s ? await savedServers(host, dataDir) : []),
     ])
     const urls = [...known].filter((each) => !stopped.includes(endpointOf(each)?.host ?? ''))
-    const login = isK3s ? k3sLogin(dataDir) : ['--kubeconfig=/etc/kubernetes/kubelet.conf']
-    const values = {
-      kubectl: `${kubectlLine(kubectl)} ${joinWords(login)}`,
-      urls: joinWords(urls),
-      limit: `${Math.ceil(timeout)}s`,
-    }
+    const limit = Math.ceil(timeout)
+    const request = isK3s
+      ? k3sRequest(kubectlLine(kubectl), dataDir, limit)
+      : kubeadmRequest(ca, dataDir, limit)
+    const values = { ...request, urls: joinWords(urls) }
     const working = outputLines((await host.query(askScript(values))).stdout).sort()
     if (working.length === 0) return {}
     const problem = refusal(

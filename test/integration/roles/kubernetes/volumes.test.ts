@@ -1,7 +1,11 @@
+import { once } from 'node:events'
 import { mkdirSync, writeFileSync } from 'node:fs'
+import { createServer } from 'node:https'
+import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test } from 'vitest'
 import { shellNames } from '../../../lab/modules/shells.js'
+import { selfSigned } from '../../../real/kubeadm/oci.js'
 import { kubernetesTools } from '../../../support/api-server.js'
 import { useApiServer } from '../../../support/kubernetes.js'
 import { play } from '../../../support/playbook.js'
@@ -158,4 +162,28 @@ test.each(shellNames)('kube_former_servers asks the saved servers that stay up, 
   await expect(ask('true')).rejects.toThrow('still works at https://[::1]:6443')
   await ask('true', '::1')
   await ask('false')
+  await expect(ask('no-such-kubectl')).rejects.toThrow('is missing')
+})
+
+test.each(shellNames)('kube_former_servers needs no kubectl with kubeadm, under %s', async (shell) => {
+  const dir = join(home(), `kubelet-${shell}`)
+  const tls = await selfSigned(join(dir, 'pki'), 'IP:127.0.0.1')
+  writeFileSync(join(dir, 'pki/kubelet-client-current.pem'), `${tls.cert}${tls.key}`)
+  const server = createServer({ ...tls, ca: tls.cert, requestCert: true }, (_, response) =>
+    response.end('ok'),
+  )
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  onTestFinished(() => void server.close())
+  const url = `https://127.0.0.1:${(server.address() as AddressInfo).port}`
+  const args = {
+    distribution: 'kubeadm',
+    data_dir: dir,
+    ca: join(dir, 'pki/ca.pem'),
+    url,
+    stopped: [],
+    kubectl: 'no-such-kubectl',
+  }
+  await expect(run('kube_former_servers', args, { shell })).rejects.toThrow(url)
+  await once(server.close(), 'close')
+  await run('kube_former_servers', args, { shell })
 })
