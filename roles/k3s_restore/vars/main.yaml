@@ -107,8 +107,7 @@ k3s_restore_roles_problem: >-
   <%= k3sRestoreRolesProblem({ k3s_restore_server, k3s_restore_api_host, k3s_restore_kind, k3s_servers, hostvars }) %>
 k3s_backup_problem: <%= k3sBackupProblem({ k3s_restore_manifest, cluster_context, k3s_backup_damaged, k3s_servers, k3s_restore_target, other_cluster }, k3s_fits_backup) %>
 k3s_backup_is_usable: "<%= k3sBackupProblem({ k3s_restore_manifest, cluster_context, k3s_backup_damaged, k3s_servers, k3s_restore_target, other_cluster: true }) === null %>"
-# Empty servers have nothing to lose, and a node with the CA of the backup shows that this is its cluster.
-k3s_fits_backup: <%= kubeServersAreEmpty(kube_spec, kube_state) || kubeHasBackupCa(k3s_backup_path, k3s_nodes, hostvars) %>
+k3s_fits_backup: <%= kubeNodesFitBackup(k3s_backup_path, k3s_nodes, hostvars) %>
 k3s_restore_target: <%= kubeBackupOrigin(facts.k3s.cluster, { ansible_inventory_sources, kube_servers, kube_addresses }) %>
 k3s_restore_report: >-
   <%= k3sRestoreReport({

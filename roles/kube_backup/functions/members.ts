@@ -14,6 +14,14 @@ export function kubeHasBackupCa(
   return hosts.some((host) => isSame(identity, hostvars[host]!.kube_owner?.cluster ?? null))
 }
 
+/** Whether a backup fits the nodes: one belongs to its cluster, or none has a cluster to lose. */
+export const kubeNodesFitBackup = (
+  directory: string,
+  hosts: Hosts,
+  hostvars: HostVars<Partial<Pick<OwnershipResults, 'kube_owner'>>>,
+): boolean =>
+  hosts.every((host) => !hostvars[host]!.kube_owner?.cluster) || kubeHasBackupCa(directory, hosts, hostvars)
+
 /** Whether the k3s token in a file has the hash of this CA. For a chain, k3s hashes the root, which other clusters may share. */
 export function kubeHasTokenCa(file: string, identity: Identity | null): boolean {
   const [whole, ...more] = identity?.related ?? []

@@ -25,6 +25,9 @@
 - name: Find out whether the servers are empty
   set_fact: { kubeadm_rebuilds: "<%= vars.kube_owner?.state === 'none' && kubeadm_has_etcd && kubeServersAreEmpty(kube_spec, kube_state) %>" }
 
+- include_tasks: origin.yaml
+  when: kubeadm_rebuilds
+
 - name: Check that a new cluster fits the backup
   assert:
     code: "<%= kubeadm_backup_fits ? 'not-confirmed' : 'restore-target' %>"

@@ -3,13 +3,8 @@
 - include_role: { name: kubeadm_cluster, tasks_from: wake }
   vars: { kubeadm_needs_api: false }
 
-- name: Check that the backup belongs to this cluster
-  assert:
-    code: other-cluster-backup
-    that: kubeadm_origin_problem === null
-    fail_msg: <%= kubeadm_origin_problem ?? '' %>. Nothing was changed
-    quiet: true
-  when: kube_is_server && !toBool(vars.other_cluster ?? false) && !kubeadm_is_rebuilt && !kubeHasBackupCa(kubeadm_backup_dir, kubeadm_agents, hostvars)
+- import_tasks: origin.yaml
+  when: kube_is_server && !kubeadm_is_rebuilt
 
 # The controller must be able to sign for every node before any is stopped.
 - include_role: { name: kube_ca, tasks_from: compare }

@@ -1,0 +1,9 @@
+- name: Check that the backup belongs to this cluster
+  assert:
+    code: other-cluster-backup
+    that: kubeadm_origin_problem === null
+    fail_msg: <%= kubeadm_origin_problem ?? '' %>. Nothing was changed
+    quiet: true
+  when:
+    - "!toBool(vars.other_cluster ?? false)"
+    - "!kubeNodesFitBackup(kubeadm_backup_dir, kube_nodes, hostvars)"
