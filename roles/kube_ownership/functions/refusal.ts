@@ -14,8 +14,13 @@ const lostServers = (): Problem =>
     `To start again without the data, run ${commandText('reset')} first`,
   )
 
+const restoreRemedy = {
+  text: 'If the servers were built again, a restore brings their agents back with their volumes. Choose a backup',
+  command: 'backups',
+}
+
 /** Returns the refusal for a host that must be left alone. */
-export const kubeOwnerProblem = pure(({ state, reason, orphaned }: Owner): Problem => {
+export const kubeOwnerProblem = pure(({ state, reason, orphaned, cluster }: Owner): Problem => {
   if (orphaned) return withCode('servers-lost', lostServers())
   const cause = `${reason}. Nothing was changed`
   return state === 'unreadable'
@@ -24,6 +29,7 @@ export const kubeOwnerProblem = pure(({ state, reason, orphaned }: Owner): Probl
         'foreign',
         refusal(
           cause,
+          ...(cluster ? [restoreRemedy] : []),
           'Remove it from the inventory. To use the host for this cluster, first reset it with the inventory of its own',
         ),
       )

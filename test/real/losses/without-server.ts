@@ -30,7 +30,7 @@ export async function refusesSecondCluster(cluster: LossyCluster): Promise<void>
   const before = await process()
   await cluster.tsplay(['backup'])
   await cluster.substitute(servers)
-  const { backup } = (await cluster.status()).diagnoses[0]!.steps[0]!.run!.options
+  const { backup } = (await cluster.status()).diagnoses[0]!.steps.at(-1)!.run!.options
   assert.match(
     (await cluster.tsplay(['apply', '--yes', '--output=jsonl'], [2])).output,
     /"code":"servers-lost"/,

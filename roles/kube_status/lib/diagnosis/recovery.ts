@@ -75,6 +75,13 @@ function lastResort(
 const bootStep = (hosts: readonly string[]): Step =>
   manual(`Boot ${hostList(hosts)}, or repair the network. The quorum returns by itself`)
 
+function relist(gone: readonly Member[]): Step[] {
+  const names = gone.flatMap(({ name, host }) => (host === null ? name : []))
+  return names.length === 0
+    ? []
+    : [manual(`If the disks of ${hostList(names)} are intact, list and boot them instead. No data is lost`)]
+}
+
 export function quorum(state: Case): Diagnosis[] {
   const { members, hosts, answered, assessment } = state
   const gone = assessment?.members?.filter(({ isGone }) => isGone) ?? []
@@ -109,7 +116,7 @@ export function quorum(state: Case): Diagnosis[] {
         ...gone.map(({ name, host }) => (host === null ? `${name}: not in the inventory` : `${host}: empty`)),
       ],
       steps: assessment?.needsRestore ? restore : revive,
-      otherwise: startsSuffice || assessment?.needsRestore ? [] : restore,
+      otherwise: assessment?.needsRestore ? relist(gone) : startsSuffice ? [] : restore,
     },
   ]
 }
@@ -132,7 +139,14 @@ export function lostServers(state: Case): Diagnosis[] {
           : `the servers are empty, but ${hostList(orphans)} joined a cluster`,
       evidence: servers.map(({ host }) => `${host}: ${lost.includes(host) ? 'unreachable' : 'empty'}`),
       steps:
-        lost.length > 0 ? [manual(`Boot ${hostList(lost)}, or repair the network`)] : [restoreStep(state)],
+        lost.length > 0
+          ? [manual(`Boot ${hostList(lost)}, or repair the network`)]
+          : [
+              manual(
+                'Make sure that the former servers stay off. If one still has its data, list it again instead',
+              ),
+              restoreStep(state),
+            ],
       otherwise:
         lost.length > 0
           ? lastResort(state, undefined, lost, [])
