@@ -46,16 +46,16 @@
         kube_volumes_leaving: <%= kube_removal.leave.filter(node => !node.absent).map(node => node.name) %>
       when: "!ansible_check_mode"
 
-    # Another member may have failed since the plan. If one was down before, the plan has judged the rest.
+    # Another member may have failed since the plan. If one was down before, the server runs until etcd has accepted its removal.
     - name: Check the quorum again
       include_role: { name: kube_distribution, tasks_from: quorum }
       when:
         - kube_leaving_host_known && kube_leaving_node.etcd && !ansible_check_mode
-        - kube_removal.nodes.every(node => !node.etcd || (node.ready && node.voter && kube_state.hosts[node.host]?.running))
+        - kube_members_were_healthy
 
     # An agent is always stopped. A server that etcd still needs for its quorum gets `hold`, which only prevents a restart.
     - name: Stop the service on the hosts being removed
-      script: "service.sh <%= kube_removal.stop_first || !kube_leaving_node.etcd ? 'stop' : 'hold' %> <%= kube_units.map(quote).join(' ') %>"
+      script: "service.sh <%= kube_holds_server ? 'hold' : 'stop' %> <%= kube_units.map(quote).join(' ') %>"
       when: kube_leaving_host_known && !kube_not_drained.includes(kube_leaving_node.name)
       ignore_unreachable: true
       changed_when: ansible_check_mode || /^changed/m.test(kube_leaving_stopped.stdout ?? '')
@@ -77,7 +77,7 @@
 
     - name: Stop the service after its etcd member is removed
       script: service.sh stop <%= kube_units.map(quote).join(' ') %>
-      when: "!kube_removal.stop_first && kube_leaving_host_known && kube_has_left"
+      when: kube_leaving_host_known && kube_holds_server && kube_has_left
       ignore_unreachable: true
       changed_when: false
 
