@@ -156,7 +156,7 @@ export const k3sManifests = pure(
           return {
             ...source,
             objects: parseOnce(label, text),
-            file: isNeeded && text.trim() === '' ? 'empty' : 'read',
+            file: isNeeded && state !== 'initial' && text.trim() === '' ? 'empty' : 'read',
           }
         } catch (error) {
           return { ...source, objects: [], ...((isNeeded || objects) && { error: (error as Error).message }) }
@@ -164,6 +164,10 @@ export const k3sManifests = pure(
       },
     ),
 )
+
+/** An installed `initial` manifest may have failed to download. */
+const downloads = (fetched: LoopResult<ManifestSource> | undefined) =>
+  (fetched?.results ?? []).filter((result) => (Object(result).status ?? 200) === 200)
 
 /** Returns the content of each manifest that is a local file or a download. */
 export const k3sManifestTexts = ({
@@ -183,13 +187,13 @@ export const k3sManifestTexts = ({
       const isGone = state === 'unmanaged' && !statSync(path, { throwIfNoEntry: false })?.isFile()
       return isGone ? '' : readStoredFile(path)
     }
-    return (fetched?.results ?? []).find(({ item }) => item.url === url)?.content ?? ''
+    return downloads(fetched).find(({ item }) => item.url === url)?.content ?? ''
   })
 
 /** Returns the URLs of downloads with a checksum mismatch. */
 export const k3sAlteredManifests = pure(
   ({ k3s_addons_fetched: fetched }: { k3s_addons_fetched?: LoopResult<ManifestSource> }) =>
-    (fetched?.results ?? [])
+    downloads(fetched)
       .filter(
         ({ item, content }) => item.sha256 !== undefined && sha256(content) !== item.sha256.toLowerCase(),
       )

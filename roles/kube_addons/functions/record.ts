@@ -1,5 +1,7 @@
 import { posix } from 'node:path'
 import { pure } from 'tsplay'
+import { manifestKey } from '../lib/handover/initial.js'
+import { originOf } from '../lib/input/origin.js'
 import { readRecord } from '../lib/state/record.js'
 
 /** k3s overwrites these files at each start, so their objects are its own. */
@@ -21,6 +23,16 @@ export const kubeDroppedFiles = pure((record: string | undefined, requested: rea
 )
 
 export const kubeRecordedCommit = pure((record?: string) => readRecord(record ?? '').commit ?? '')
+
+/** Whether `state: initial` has installed the manifest at a URL, which the run then does not need. */
+export const kubeIsInitialized = pure(
+  (
+    { url = '', namespace = 'default', state }: { url?: string; namespace?: string; state?: string },
+    record?: string,
+  ) =>
+    state === 'initial' &&
+    (readRecord(record ?? '').initialized ?? []).includes(manifestKey({ origin: originOf(url), namespace })),
+)
 
 /** Returns each pair of a server and a file, for a loop. */
 export const kubeServerFiles = pure((hosts: readonly string[], names: readonly string[]) =>

@@ -3,6 +3,16 @@
   run_once: true
   when: k3s_addons_problems.flat().length > 0
 
+- name: Read the record of applied objects
+  command:
+    argv: <%= [...kube_kubectl_argv, 'get', 'configmap', 'tsplay-addons', '-n', 'kube-system', '-o', 'json', '--ignore-not-found'] %>
+  delegate_to: <%= k3s_addons_speaker %>
+  run_once: true
+  changed_when: false
+  check_mode: false
+  failed_when: k3s_addons_record.rc !== 0 && !ansible_check_mode
+  register: k3s_addons_record
+
 - name: Download the manifests
   uri: { url: <%= item.url %>, return_content: true, timeout: <%= cluster_addons_timeout %> }
   loop: <%= k3s_addons_remote %>
@@ -10,6 +20,7 @@
   delegate_to: localhost
   become: false
   run_once: true
+  failed_when: k3s_addons_fetched.failed && !kubeIsInitialized(item, k3s_addons_record.stdout)
   register: k3s_addons_fetched
 
 - name: Check the checksums of the manifests
@@ -21,16 +32,6 @@
     remedies: ['If you expect the new content, update sha256']
     quiet: true
   run_once: true
-
-- name: Read the record of applied objects
-  command:
-    argv: <%= [...kube_kubectl_argv, 'get', 'configmap', 'tsplay-addons', '-n', 'kube-system', '-o', 'json', '--ignore-not-found'] %>
-  delegate_to: <%= k3s_addons_speaker %>
-  run_once: true
-  changed_when: false
-  check_mode: false
-  failed_when: k3s_addons_record.rc !== 0 && !ansible_check_mode
-  register: k3s_addons_record
 
 - name: Read the commit of the inventory
   inspect: { src: checkout.sh, argv: ["<%= vars.inventory_dir ?? '.' %>", <%= kubeRecordedCommit(k3s_addons_record.stdout) %>] }

@@ -33,12 +33,29 @@ async function installedOnce(site: Site): Promise<void> {
   await site.expectEmptyPlan()
 }
 
+async function initialUrl(site: Site): Promise<void> {
+  const vars = manifests({ url: `${site.place.repo}/bootstrap.yaml`, state: 'initial' })
+  expect(await site.fails(vars)).toContain('404')
+  const file = site.write('repository/bootstrap.yaml', documents(map('bootstrap')))
+  await site.apply(vars)
+  rmSync(file)
+  await site.apply(vars)
+  await site.expectEmptyPlan()
+  expect(await site.uids('cm/bootstrap')).toHaveLength(1)
+}
+
 async function takenOver(site: Site): Promise<void> {
   const chart = (name: string, value: string, state = 'present') =>
     site.chart(name, [map(name, value)], { state })
   await site.apply(charts(chart('taken', '1'), chart('switched', '1')))
   await publish(join(site.place.dir, 'repository'), '1.1.0')
   await upgradeAsFlux(site, 'taken', 'flux', '1.1.0')
+  if (site.place.isK3s) {
+    site.request({ ...charts(chart('taken', '1'), chart('switched', '1')), ...podLimit(site, 97) })
+    expect(await site.run(0, ['plan'])).toMatch(
+      /Losses.*runs Helm for taken, and overwrites the work of Flux/,
+    )
+  }
   site.request(charts(chart('taken', '2'), chart('switched', '1')))
   expect(await site.run(0, ['plan'])).toMatch(
     /Losses.*1\.1\.0 → 1\.0\.0; a downgrade; overwrites the work of Flux/,
@@ -103,4 +120,4 @@ export async function bootstrapAgain(site: Site, newer: object): Promise<void> {
   await site.expectEmptyPlan()
 }
 
-export const handOverCases = { installedOnce, takenOver, unmanagedByRecord }
+export const handOverCases = { installedOnce, initialUrl, takenOver, unmanagedByRecord }

@@ -50,6 +50,20 @@ async function injectedFields(site: Site): Promise<void> {
   await site.kubectl('delete deploy/scaled')
 }
 
+async function aggregatedRole(site: Site): Promise<void> {
+  const role = (name: string, more: object) => ({
+    apiVersion: 'rbac.authorization.k8s.io/v1',
+    kind: 'ClusterRole',
+    metadata: { name, labels: { name } },
+    ...more,
+  })
+  const rules = [{ apiGroups: [''], resources: ['pods'], verbs: ['get'] }]
+  const aggregationRule = { clusterRoleSelectors: [{ matchLabels: { name: 'part' } }] }
+  await site.apply(manifests(role('part', { rules }), role('whole', { aggregationRule, rules: [] })))
+  await expect.poll(async () => (await site.get('clusterrole whole')).rules, patiently).toEqual(rules)
+  await site.expectEmptyPlan()
+}
+
 /** @param applyFormer applies the variables with the roles of 0.6.0 */
 export async function migrateJobs(
   site: Site,
@@ -74,4 +88,4 @@ export async function migrateJobs(
   )
 }
 
-export const secondPlanCases = { expiringJobs, injectedFields }
+export const secondPlanCases = { expiringJobs, injectedFields, aggregatedRole }

@@ -54,6 +54,16 @@ export function chooseVersion(versions: readonly string[], wanted = ''): string 
   return stable.filter(fits).sort((a, b) => compare(numbersOf(b), numbersOf(a)))[0] ?? null
 }
 
+/** Whether a version or a range can only lead below the installed version. */
+export function isDowngrade(wanted: string, installed: string): boolean {
+  if (isExactVersion(wanted)) return isEarlierVersion(wanted, installed)
+  const bounds = [...wanted.matchAll(term)].map(([, , bound]) => numbersOf(bound!))
+  const numbers = numbersOf(installed)
+  const excludesIt = chooseVersion([numbers.join('.')], wanted) === null
+  const allowsLatest = chooseVersion([`${Number.MAX_SAFE_INTEGER}.0.0`], wanted) !== null
+  return excludesIt && !allowsLatest && bounds.every((bound) => compare(numbers, bound) >= 0)
+}
+
 export interface IndexEntry {
   readonly version: string
   readonly urls?: readonly string[]

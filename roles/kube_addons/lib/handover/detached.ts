@@ -1,4 +1,5 @@
 import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
+import { isHelmChart } from '../kinds.js'
 import type { Entries } from '../plan/ownership.js'
 import type { Removals } from '../plan/removal/decide.js'
 import type { Situation } from '../plan/situation.js'
@@ -26,3 +27,17 @@ export const lateDetachRisks = ({ request }: Situation, detached: readonly KubeO
     ({ metadata }) =>
       `if this run upgrades k3s, that runs Helm for ${metadata.name} before the hand-over: hand it over in a run of its own`,
   )
+
+/** An upgrade of k3s runs Helm for each HelmChart, also for one that the inventory has not changed. */
+export const exposedCharts = ({ request, cluster }: Situation): KubeObject[] =>
+  request.changes_nodes
+    ? request.objects.filter(isHelmChart).flatMap((chart) => cluster.get(chart) ?? [])
+    : []
+
+export const revertRisks = (situation: Situation): string[] =>
+  exposedCharts(situation).flatMap((chart) => {
+    const tool = toolOfRelease(chart, situation.cluster)
+    return tool
+      ? `if this run upgrades k3s, that runs Helm for ${chart.metadata.name}, and overwrites the work of ${tool}: first give it state: initial`
+      : []
+  })

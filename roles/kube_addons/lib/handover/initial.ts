@@ -29,7 +29,8 @@ export function objectKey(object: KubeObject): string {
   return `${kindOf(named)} ${named.metadata.namespace}/${named.metadata.name}`
 }
 
-const manifestKey = ({ origin, namespace }: Source): string => `manifest ${namespace} ${origin}`
+export const manifestKey = ({ origin, namespace }: Pick<Source, 'origin' | 'namespace'>): string =>
+  `manifest ${namespace} ${origin}`
 
 /** A chart, an inline object, or all files of an item of `cluster_manifests`. */
 interface Item {

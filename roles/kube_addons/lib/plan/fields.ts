@@ -119,6 +119,10 @@ function samePackage(object: KubeObject, live: KubeObject): Path[] {
     : []
 }
 
+/** A controller writes the rules of an aggregated ClusterRole. */
+const aggregatedRules = (object: KubeObject): Path[] =>
+  object.kind === 'ClusterRole' && 'aggregationRule' in object && 'rules' in object ? [['rules']] : []
+
 /** Returns the object to write, and the live object as if the ignored and injected values had been applied. */
 export function withLiveFields(
   given: KubeObject,
@@ -128,7 +132,7 @@ export function withLiveFields(
   const keys = bundleKeys(given)
   const marks = keys ? { [bundleAnnotation]: keys } : {}
   if (!live) return { object: annotate(given, marks), live }
-  const others = [...ignored, ...samePackage(given, live)]
+  const others = [...ignored, ...samePackage(given, live), ...aggregatedRules(given)]
   if (!keys && others.length === 0) return { object: given, live }
   const last = lastApplied(live)
   const former = live.metadata.annotations?.[bundleAnnotation] ?? (last && bundleKeys(last))

@@ -1,5 +1,5 @@
 import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
-import { isEarlierVersion } from '../chart/versions.js'
+import { isDowngrade } from '../chart/versions.js'
 import { toolOf, toolOfRelease } from '../handover/tools.js'
 import { chartSpec, hasFinalizers, isHelmChart, isKeptByHelm } from '../kinds.js'
 import type { Cluster } from '../state/cluster.js'
@@ -41,7 +41,7 @@ export function upgradeLosses(step: ChartStep, cluster: Cluster, protects: reado
   const stays = cluster.isAmong([...(preview?.objects ?? release.objects()), ...protects])
   const dropped = release.objects().flatMap((object) => (!stays(object) && cluster.get(object)) || [])
   return [
-    isEarlierVersion(wantedVersion(step) ?? '', release.chart.version) ? 'a downgrade' : undefined,
+    isDowngrade(wantedVersion(step) ?? '', release.chart.version) ? 'a downgrade' : undefined,
     overwriting(toolOfRelease(chart, cluster)) ?? overwriteLoss({ object: chart, live: cluster.get(chart) }),
     finalizerLoss(
       dropped.filter((live) => !isKeptByHelm(live)),

@@ -75,7 +75,9 @@ function knownEntries(situation: Situation): Map<string, Entry> {
     [...ofFiles, ...record.entries].map((entry) => {
       const live = cluster.get(entry.object)
       const uid = uidOf(live)
-      const ours = live && (entry.uid ?? uid) === uid && (entry.ours ?? seemsOurs(live, entry, situation))
+      // An object that was deleted and created again has another UID. An earlier record has neither `uid` nor `ours`.
+      const isRecordedObject = (entry.uid ?? uid) === uid
+      const ours = live && isRecordedObject && (entry.ours ?? seemsOurs(live, entry, situation))
       return [cluster.idOf(entry.object), { ...entry, object: cluster.locate(entry.object), uid, ours }]
     }),
   )

@@ -1,6 +1,6 @@
 import { type Problem, type Reason, refusal, withCode } from 'tsplay/kit'
 import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
-import { detachedCharts, lateDetachRisks } from '../handover/detached.js'
+import { detachedCharts, lateDetachRisks, revertRisks } from '../handover/detached.js'
 import { mismatchProblems } from '../handover/recorded.js'
 import type { Request } from '../input/request.js'
 import { isChart } from '../kinds.js'
@@ -198,7 +198,11 @@ export function planOf(forecast: Forecast): Plan {
     warnings,
     lasting,
     crds: crds.updates,
-    risks: [...(deleted.length > 0 ? removals.risks : []), ...lateDetachRisks(forecast, detached)],
+    risks: [
+      ...(deleted.length > 0 ? removals.risks : []),
+      ...lateDetachRisks(forecast, detached),
+      ...revertRisks(forecast),
+    ],
     refusals: [
       ...inputProblems(forecast, entries),
       ...refusals,

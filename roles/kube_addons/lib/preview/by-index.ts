@@ -22,6 +22,8 @@ fi
 gzip -1 <"$file" || exit ${lacksTools}`,
 )
 
+export const withoutHelm = 'the server has no Helm'
+
 /** A minimal system has neither curl nor wget. The cluster may reach what the user's machine does not, so only an answer counts. */
 async function downloadHere(address: string, timeout: number): Promise<Buffer | Fetched> {
   const url = new URL(address)
@@ -47,7 +49,7 @@ async function downloadHere(address: string, timeout: number): Promise<Buffer | 
 
 /** Returns the file, or what its failure tells of the chart. */
 async function download(host: ProbeHost, url: string, timeout: number): Promise<Buffer | Fetched> {
-  if (!/^https?:\/\//.test(url)) return { unchecked: 'the server has no Helm' }
+  if (!/^https?:\/\//.test(url)) return { unchecked: withoutHelm }
   const { code, stdout, stderr, truncated } = await host.run(
     script({ url, seconds: `${Math.ceil(timeout)}` }, { timeoutMs: (timeout + 30) * 1000 }),
   )
@@ -71,7 +73,7 @@ const invalid = (cause: string): Fetched => ({ obstacle: { kind: 'invalid', caus
 export async function previewByIndex(host: ProbeHost, args: ChartArgs, timeout: number): Promise<Fetched> {
   const { chart_ref: name = '', chart_repo_url: repo, chart_version: wanted, content } = args
   const fetched = (archive: Buffer | Fetched): Fetched => ({
-    unchecked: 'the server has no Helm',
+    unchecked: withoutHelm,
     ...(Buffer.isBuffer(archive) ? { archive } : archive),
   })
   if (content) return fetched(Buffer.from(content, 'base64'))

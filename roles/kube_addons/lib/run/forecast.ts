@@ -1,5 +1,6 @@
 import { type Client, getKind } from 'tsplay/roles/kube_modules/lib/client.js'
 import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
+import { exposedCharts } from '../handover/detached.js'
 import type { Request } from '../input/request.js'
 import { isChart } from '../kinds.js'
 import { planCharts, upgrades } from '../plan/charts.js'
@@ -83,7 +84,10 @@ export async function readForecast(
     cluster,
     steps.filter(upgrades).flatMap(({ chart }) => cluster.releaseOf(chart) ?? []),
   )
-  await readMore(client, cluster, writes.flatMap(scaledClaims))
+  await readMore(client, cluster, [
+    ...writes.flatMap(scaledClaims),
+    ...exposedCharts(situation).flatMap(cluster.renderedBy),
+  ])
   if (request.objects.some(setsReplicas))
     cluster.add((await getKind(client, ['horizontalpodautoscalers.autoscaling', '--all-namespaces'])) ?? [])
   return { ...situation, objects, writes, steps, crds }

@@ -8,6 +8,7 @@ import { type ChartStep, upgrades } from '../plan/charts.js'
 import { withLiveFields } from '../plan/fields.js'
 import { heldAt } from '../plan/policy.js'
 import type { Situation } from '../plan/situation.js'
+import { withoutHelm } from '../preview/by-index.js'
 import type { Preview } from '../preview/preview.js'
 import { previewChart, previewHelmChart } from '../preview/read.js'
 import { withInlineValues } from '../secrets/chart-secrets.js'
@@ -121,5 +122,9 @@ export async function readFirstPreviews(client: Client, { objects, charts }: Req
       host: { args, change: undefined, digest: undefined },
       preview: await previewChart(client, args, false),
     })
-  return steps
+  return steps.map((step) =>
+    step.preview?.unchecked === withoutHelm
+      ? { ...step, preview: { ...step.preview, unchecked: 'Helm has no cluster to ask yet' } }
+      : step,
+  )
 }

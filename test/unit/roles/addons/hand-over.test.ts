@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { kubeChartFiles } from '../../../../roles/kube_addons/functions/charts.js'
-import { isEarlierVersion } from '../../../../roles/kube_addons/lib/chart/versions.js'
+import { isDowngrade, isEarlierVersion } from '../../../../roles/kube_addons/lib/chart/versions.js'
 import { withHandOver } from '../../../../roles/kube_addons/lib/handover/initial.js'
 import { sourceKey } from '../../../../roles/kube_addons/lib/input/request.js'
 import { overwriteLoss } from '../../../../roles/kube_addons/lib/plan/losses.js'
@@ -130,6 +130,23 @@ it.each([
     isEarlierVersion(later, earlier),
     isEarlierVersion(later, later),
   ]).toEqual([true, false, false])
+})
+
+it('takes a range for a downgrade from 1.1.0 only if it ends below it', () => {
+  const ranges = [
+    '1.0.x',
+    '~1.0',
+    '<1.1',
+    '>=0.9 <1.1.0',
+    '',
+    '*',
+    '1.x',
+    '>1.1.0',
+    '!=1.1.0',
+    '^2',
+    '1.0.x || 2.x',
+  ]
+  expect(ranges.filter((range) => isDowngrade(range, '1.1.0'))).toEqual(ranges.slice(0, 4))
 })
 
 it.each([
