@@ -73,7 +73,7 @@ export function parseDocuments(text: string, options: Options, tokenLimit = maxT
     yield* parser.end()
   }
   const documents = [...new Composer(options).compose(tokens())]
-  if (count > tokenLimit) return tooLong(`${tokenLimit} words, signs and spaces`)
+  if (count > tokenLimit) return tooLong(`${tokenLimit} tokens`)
   for (const { errors } of documents) errors.splice(maxErrors)
   return documents
 }

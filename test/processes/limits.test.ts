@@ -154,7 +154,7 @@ describe('input at and beyond a limit', () => {
     [
       'more YAML tokens than the limit',
       () => parseDocuments('[a, b, c]', {}, 5).flatMap(({ errors }) => errors.map(({ message }) => message)),
-      ['this is too long: YAML may have 5 words, signs and spaces'],
+      ['this is too long: YAML may have 5 tokens'],
     ],
     ['11 MB of YAML', () => read(`a: '${'x'.repeat(11_000_000)}'\n`).messages, []],
     ['20,000 levels of YAML', () => read(`a: ${nested(20_000, '[', ']')}\n`).messages.length, 1],
