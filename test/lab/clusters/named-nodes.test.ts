@@ -56,6 +56,7 @@ it.each([
   ['reboot agent-1 agent-2 --limit server,host-agent-1', '--limit excludes host-agent-2'],
   ['reboot agent-1 --drain', 'could not drain node agent-1'],
   ['remove-node agent-1', 'a pod stays'],
+  ['remove-node agent-1 --force-drain --limit server', '--limit excludes host-agent-1'],
   ['remove-node server-1 server-2 host-server-3', 'are the last servers'],
 ])('tsplay %s changes no node', async (line, cause) => {
   expect(failures(await run(line))).toContain(cause)

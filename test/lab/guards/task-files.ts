@@ -21,6 +21,11 @@ const k3sCases: readonly Case[] = [
     tasks: 'k3s_sqlite/check-copy',
     vars: { k3s_sqlite_program: { stdout: '' } },
   },
+  {
+    title: 'the reboot of a running node',
+    tasks: 'node_prep/reboot',
+    vars: { kube_installed: { service: 'active' }, node_prep_reboot: true },
+  },
   { title: 'a reboot without an API', tasks: 'kube_reboot/compare', vars: { kube_api_host: null } },
   {
     title: 'an empty snapshot',

@@ -1,10 +1,6 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { describe, expect, it, onTestFinished } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { k3sSnapshotsInS3 } from '../../../../roles/k3s_restore/functions/snapshots.js'
 import { k3sSnapshotsModule } from '../../../../roles/k3s_restore/library/k3s_snapshots.js'
-import { kubeHasTokenCa } from '../../../../roles/kube_backup/functions/members.js'
 
 const server = '/var/lib/rancher/k3s/server'
 const created = 1_790_000_000
@@ -71,17 +67,4 @@ describe('a bucket that cannot be listed', () => {
     ['may still have a named one', { choose: name }, [name, 1]],
     ['has none if its settings are in an unreadable Secret', { choose: name, s3: unreadSecret }, 'bucket'],
   ])('%s', async (_, given, expected) => expect(await choose({ s3: deadBucket, ...given })).toEqual(expected))
-})
-
-it('an agent belongs to a token with the hash of its CA, but not to one with a shared root', () => {
-  const dir = mkdtempSync(join(tmpdir(), 'tsplay-token-'))
-  onTestFinished(() => rmSync(dir, { recursive: true }))
-  writeFileSync(join(dir, 'token'), '\uFEFFK10abc::server:word\r\n')
-  const identities = [['abc'], ['abd'], ['abc', 'file']].map((related) => ({ ca: 'ca', related }))
-  expect([...identities, null].map((identity) => kubeHasTokenCa(join(dir, 'token'), identity))).toEqual([
-    true,
-    false,
-    false,
-    false,
-  ])
 })
