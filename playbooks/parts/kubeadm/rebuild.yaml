@@ -4,6 +4,17 @@
 - import_playbook: prepare.yaml
   vars: &rebuilt { kubeadm_mode: cluster, kubeadm_part_hosts: "<%= groups.kube_rebuilt ?? [] %>" }
 
+- name: Record the start of the restore
+  hosts: "<%= groups.kube_rebuilt ?? [] %>"
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  roles: [kubeadm_cluster]
+  tasks:
+    - name: Mark the cluster as temporary
+      kubeadm_step: { after: { rebuilding: 'yes' }, installation: <%= kubeadm_installation %> }
+      vars: { tsplay_topic: step }
+
 - import_playbook: ../shared/api-vip.yaml
   when: groups.kube_rebuilt !== undefined
 

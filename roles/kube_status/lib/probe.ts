@@ -61,7 +61,7 @@ if [ "$unit" = kubelet ]; then
   manifests=/etc/kubernetes/manifests
   { systemctl cat kubelet; cat /var/lib/kubelet/kubeadm-flags.env; } 2>/dev/null | sed -n '/^ *#/d; s/.*--node-ip=\\([^ "]*\\).*/node-ip \\1/p'
   sed -n 's/^ *- --listen-peer-urls=/peer /p' "$manifests/etcd.yaml" 2>/dev/null
-  ! grep -qsx 'begun restore' /etc/kubernetes/tsplay/state || echo 'restoring yes'
+  ! grep -qsx -e 'begun restore' -e 'rebuilding yes' /etc/kubernetes/tsplay/state || echo 'restoring yes'
   for name in etcd kube-apiserver kube-controller-manager kube-scheduler; do
     [ -e "$manifests/$name.yaml" ] || continue
     state=stopped origin=same copy=/etc/kubernetes/tsplay/manifests/$name.yaml

@@ -89,10 +89,10 @@ function immutableProblems({ host, facts, wanted }: PlannedHost): Reason[] {
     })
 }
 
-function identityProblems(plannedHost: PlannedHost, plan: Plan): Reason[] {
+function identityProblems(plannedHost: PlannedHost, { rebuilds }: PlanRequest, plan: Plan): Reason[] {
   const { host, name, addresses, facts } = plannedHost
   const { answer } = plan
-  if (facts.state.begun === 'restore')
+  if (facts.state.begun === 'restore' || (facts.state.rebuilding && !rebuilds))
     return [withCode('restore', `${host}: a restore is unfinished: repeat ${commandText('restore')}`)]
   if (answer === null) return []
   if (facts.ca !== null && facts.ca !== answer.ca && (facts.state.joined || facts.has_data))
@@ -190,7 +190,7 @@ export const planProblems = (request: PlanRequest, plan: Plan): Reason[] => [
   ...withDefaultCode('wrong-setting', serverProblems(request)),
   ...request.hosts.flatMap((host) => [
     ...immutableProblems(host),
-    ...identityProblems(host, plan),
+    ...identityProblems(host, request, plan),
     ...driftProblems(host, request, plan),
     ...(request.mode === 'scale' ? [] : (host.facts.conflicts ?? [])).map((text) => `${host.host}: ${text}`),
   ]),

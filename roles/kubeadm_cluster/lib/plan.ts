@@ -26,6 +26,8 @@ export interface PlanRequest {
   readonly etcd: boolean
   /** Whether to discard manual edits to the manifests. */
   readonly force: boolean
+  /** Whether a restore creates its temporary cluster. */
+  readonly rebuilds?: boolean
 }
 
 /** The hosts for each step, in execution order. */

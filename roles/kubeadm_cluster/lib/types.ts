@@ -7,6 +7,8 @@ export interface NodeState {
   readonly role: string
   /** The step that has started but not finished: init, join, upgrade or restore. */
   readonly begun?: string
+  /** Set while the server gets, or has, the temporary cluster of a restore on empty servers. */
+  readonly rebuilding?: string
   readonly joined?: string
   /** Set if another tool created the node. tsplay then does not manage its runtime and CNI plugins. */
   readonly adopted?: string

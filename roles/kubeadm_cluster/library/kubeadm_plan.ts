@@ -24,6 +24,7 @@ export const kubeadmPlan = defineControl({
       .describe('The results of `kubeadm_cluster_info`, each with its `host`.'),
     etcd: bool.default(true).describe('Whether the servers run etcd.'),
     force: bool.default(false).describe('Discard edits of the manifests of the control plane.'),
+    rebuilds: bool.default(false).describe('Whether a restore creates its temporary cluster.'),
   }),
   readOnly: true,
   run(given) {

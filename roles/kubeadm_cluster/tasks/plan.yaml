@@ -15,6 +15,7 @@
     answers: <%= kube_answers %>
     etcd: <%= kubeadm_has_etcd %>
     force: <%= toBool(vars.force ?? false) %>
+    rebuilds: <%= groups.kube_rebuilt !== undefined %>
   run_once: true
   register: kubeadm_plan
 

@@ -44,7 +44,8 @@ export const kubeadmRestoreProblems = pure(
     const release = [wanted.release, ...installed].find((each) => each !== backup.version)
     const upgrade = state.joined ? `run ${commandText('reset')}, then ${commandText('cluster')} with` : 'set'
     const isMember = isServer && Boolean(state.joined)
-    const needsConfirmation = input.kube_answering.length > 0 && state.begun !== 'restore' && isServer
+    const hasBegun = state.begun === 'restore' || state.rebuilding !== undefined
+    const needsConfirmation = input.kube_answering.length > 0 && !hasBegun && isServer
     return [
       release !== undefined &&
         `the backup is of ${backup.version}, not of ${release}: ${upgrade} kubeadm_version ${backup.version}`,
@@ -68,6 +69,17 @@ export const kubeadmRestoreProblems = pure(
         input.confirm !== input.cluster_context &&
         `the cluster works, and would lose its present data: to restore it anyway, add ${optionText('confirm', input.cluster_context)}`,
     ].filter((problem) => problem !== false)
+  },
+)
+
+/** Whether an interrupted restore has left a temporary cluster, and no server has another one. */
+export const kubeadmResumesRebuild = pure(
+  (servers: Hosts, hostvars: HostVars<{ facts?: Partial<HostFacts> }>): boolean => {
+    const found = servers.map((host) => hostvars[host]!.facts?.kubeadm)
+    return (
+      found.some((facts) => facts?.state.rebuilding) &&
+      found.every((facts) => facts && (facts.state.rebuilding || !(facts.holds_ports || facts.has_data)))
+    )
   },
 )
 

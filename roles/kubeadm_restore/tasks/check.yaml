@@ -23,7 +23,8 @@
   become: false
 
 - name: Find out whether the servers are empty
-  set_fact: { kubeadm_rebuilds: "<%= vars.kube_owner?.state === 'none' && kubeadm_has_etcd && kubeServersAreEmpty(kube_spec, kube_state) %>" }
+  set_fact: { kubeadm_rebuilds: "<%= kubeadm_has_etcd && (kubeadm_servers_are_empty || kubeadmResumesRebuild(kubeadm_servers, hostvars)) %>" }
+  vars: { kubeadm_servers_are_empty: "<%= vars.kube_owner?.state === 'none' && kubeServersAreEmpty(kube_spec, kube_state) %>" }
 
 - include_tasks: origin.yaml
   when: kubeadm_rebuilds

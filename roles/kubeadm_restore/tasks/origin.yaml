@@ -6,4 +6,5 @@
     quiet: true
   when:
     - "!toBool(vars.other_cluster ?? false)"
-    - "!kubeNodesFitBackup(kubeadm_backup_dir, kube_nodes, hostvars)"
+    # A temporary cluster has no data to lose.
+    - "!kubeNodesFitBackup(kubeadm_backup_dir, vars.kubeadm_rebuilds === true ? kube_agents : kube_nodes, hostvars)"

@@ -127,7 +127,8 @@ describe('changes', () => {
   })
 
   it('are rejected while a restore is unfinished', () => {
-    expect(plan([joined('s1', {}, { state: { begun: 'restore' } })]).problems).toMatch(/repeat restore.yaml/)
+    for (const state of [{ begun: 'restore' }, { rebuilding: 'yes' }])
+      expect(plan([joined('s1', {}, { state })]).problems).toMatch(/repeat restore.yaml/)
   })
 })
 
