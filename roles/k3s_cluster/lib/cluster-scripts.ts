@@ -35,7 +35,11 @@ status=$?
 kill "$watchdog" 2>/dev/null
 if [ "$status" = 0 ]; then
   printf 'nodes\\n%s\\nmembers\\n' "$(cat "$dir/nodes")"
-  if wait "$members"; then cat "$dir/members"; else tail -n 1 "$dir/members-error"; fi
+  if wait "$members"; then cat "$dir/members"
+  # With bind-address, k3s forbids the request.
+  elif [ -n "$pki" ] && grep -qi forbidden "$dir/members-error" && peers=$(ask_as_peer); then printf '{"members":%s}\\n' "$peers"
+  else tail -n 1 "$dir/members-error"
+  fi
 else
   kill "$members" 2>/dev/null
   printf 'error\\n%s\\nmembers\\n' "$(tail -n 1 "$dir/error")"

@@ -94,7 +94,7 @@ export function membersProblem(
   hasAgentless: boolean,
 ): string | undefined {
   if (parseMembers(info).length > 0 || /BadRequest|etcd datastore disabled/.test(info)) return undefined
-  // With bind-address set, k3s always forbids this request. The members can then be derived from the nodes.
+  // With bind-address, k3s forbids this request. A server without etcd cannot ask as a peer either, and has only the nodes.
   if (!hasAgentless && (/forbidden/i.test(info) || !nodes.some(({ etcd }) => etcd))) return undefined
   return `the etcd members cannot be read: ${info.trim() || 'no response'}`
 }
