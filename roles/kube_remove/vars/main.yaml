@@ -5,9 +5,8 @@ kube_leaving_host_reachable: <%= kube_leaving_node !== null && vars.kube_leaving
 # A host that could not be read was matched by its name or address, and may be another machine.
 kube_leaving_host_known: <%= kube_leaving_host_reachable && vars.kube_owner?.state !== 'unreachable' %>
 
-kube_members_were_healthy: <%= kube_removal.nodes.every(node => !node.etcd || (node.ready && node.voter && kube_state.hosts[node.host]?.running)) %>
-# Whether etcd may need the vote of this server until its member is removed.
-kube_holds_server: <%= kube_leaving_node?.etcd === true && (!kube_removal.stop_first || (!kube_members_were_healthy && kube_leaving_node.ready)) %>
+kube_members_were_healthy: <%= kubeMembersAreHealthy(kube_removal, kube_state) %>
+kube_holds_server: <%= kubeHoldsServer(kube_leaving_node, kube_removal, kube_state) %>
 
 # kube_node/functions/drain.ts chooses the options of each drain.
 kube_removal_drains: >-

@@ -1,12 +1,14 @@
 import { expect, it } from 'vitest'
 import { k3sGivenAuthorities } from '../../../../roles/k3s_certificates/functions/certificates.js'
 import { k3sRestoredNodes, k3sRestoreProgress } from '../../../../roles/k3s_restore/functions/progress.js'
+import { kubeHoldsServer } from '../../../../roles/kube_remove/functions/members.js'
 import {
   kubeFailedDrains,
   kubeIsUnstoppable,
   kubeRemovalCordons,
   kubeRemovalOutcome,
 } from '../../../../roles/kube_remove/functions/outcome.js'
+import { kubeadmResumesRebuild } from '../../../../roles/kubeadm_restore/functions/restore.js'
 import { kubeHostProbe } from '../../../../roles/node_prep/functions/probe.js'
 
 it('a removal owns its own cordons and those of an interrupted removal, but not those of the user', () => {
@@ -126,3 +128,43 @@ it('the probe of a host tells loadable modules from those of another kernel', ()
     original_sysctls: ['sysctl x 1 2'],
   })
 })
+
+it.each([
+  ['all members work', [], [], true, false],
+  ['the others have no quorum without it', [], [], false, true],
+  ['another member is down', ['s5'], [], true, true],
+  ['another member has just stopped', [], ['s5'], true, true],
+  ['the leaving server is down itself', ['s1'], [], true, false],
+])(
+  'a leaving server of five keeps running only if etcd may need it: %s',
+  (_, down, stopped, stop_first, holds) => {
+    const nodes = ['s1', 's2', 's3', 's4', 's5'].map((host) => {
+      const ready = !(down as string[]).includes(host)
+      return { host, etcd: true, ready, voter: ready }
+    })
+    const hosts = Object.fromEntries(
+      nodes.map(({ host }) => [host, { running: !(stopped as string[]).includes(host) }]),
+    )
+    expect(kubeHoldsServer(nodes[0], { nodes, stop_first }, { hosts })).toBe(holds)
+    expect(kubeHoldsServer({ etcd: false, ready: true }, { nodes, stop_first }, { hosts })).toBe(false)
+  },
+)
+
+it.each([
+  ['a temporary cluster and an empty server', { state: {} }, true],
+  ['a temporary cluster and a server with data', { state: {}, has_data: true }, false],
+  [
+    'a temporary cluster and a server that the restore has stopped',
+    { state: { begun: 'restore' }, holds_ports: true },
+    false,
+  ],
+  ['a temporary cluster and an unread server', undefined, false],
+])(
+  'a restore of kubeadm resumes its rebuild only where no server has other data: %s',
+  (_, other, resumes) => {
+    const temporary = { state: { rebuilding: 'yes' }, holds_ports: true, has_data: true }
+    const hostvars = { s1: { facts: { kubeadm: temporary } }, s2: { facts: other && { kubeadm: other } } }
+    expect(kubeadmResumesRebuild(['s1', 's2'], hostvars as never)).toBe(resumes)
+    expect(kubeadmResumesRebuild(['s2'], hostvars as never)).toBe(false)
+  },
+)
