@@ -4,8 +4,8 @@
     Objects of earlier runs that the inventory no longer contains are deleted. tsplay cluster does the same at its end.
   listed: { Single steps and special clusters: 54 }
   options:
-    rerun_jobs: { type: list, description: 'run these finished Jobs of manifests again, each as NAMESPACE/NAME' }
-    cluster_skip_unreachable: { type: bool, flag: skip-unreachable, description: continue without agents that do not respond }
+    rerun_jobs: { from: parts/options.yaml }
+    cluster_skip_unreachable: { from: parts/options.yaml }
   plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>

@@ -8,15 +8,15 @@
     - tsplay apply --prune
   options:
     prune_nodes: { type: bool, flag: prune, abbreviates: true, description: also remove the nodes that you removed from the inventory }
-    kubeconfig: { type: path, description: also add the cluster to this kubeconfig }
-    cluster_force_drain: { type: bool, flag: force-drain, description: continue if a drain fails or takes too long }
+    kubeconfig: { from: parts/options.yaml }
+    cluster_force_drain: { from: parts/options.yaml }
     force: { type: bool, flag: force-changes, description: 'continue after a slow drain or with a weakened etcd; with kubeadm, also drop edits of the static pods' }
-    discard_settings: { type: bool, description: accept the loss of node settings that tsplay did not write }
-    discard_volumes: { type: bool, description: accept the loss of the volumes on nodes that leave or were reinstalled }
+    discard_settings: { from: parts/options.yaml }
+    discard_volumes: { from: parts/options.yaml, description: accept the loss of the volumes on nodes that leave or were reinstalled }
     discard_data: { type: bool, description: 'also delete the namespaces, volumes, PVCs and CRDs that you removed from the inventory' }
     discard_sources: { type: list, description: 'delete these removed charts or manifests with their data and all objects of their CRDs' }
-    rerun_jobs: { type: list, description: 'run these finished Jobs of manifests again, each as NAMESPACE/NAME' }
-    cluster_skip_unreachable: { type: bool, flag: skip-unreachable, description: continue without agents that do not respond }
+    rerun_jobs: { from: parts/options.yaml }
+    cluster_skip_unreachable: { from: parts/options.yaml }
   plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>

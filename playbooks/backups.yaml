@@ -4,7 +4,7 @@
     It contacts no host. tsplay restore BACKUP restores one.
   listed: { Back up and restore: 31 }
   options:
-    backup_dir: { type: path, value: DIR, description: directory for backups (backups/ next to the inventory) }
+    backup_dir: { from: parts/options.yaml }
   result: true
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>

@@ -11,9 +11,9 @@
     ca_dir: { type: path, value: DIR, exists: true, result: false, description: install the CAs in this directory }
     service_account_key: { type: bool, result: false, description: sign service account tokens with a new key; existing tokens stay valid }
     force: { type: bool, flag: force-ca, description: install CAs that are not signed by the current root CA }
-    confirm: { type: str, description: 'the name of the cluster, if new CAs disconnect all nodes at once' }
-    batch: { type: amount, description: 'how many agents restart at once, such as 3 or 25% (cluster_agents_at_once)' }
-    cluster_skip_unreachable: { type: bool, flag: skip-unreachable, description: continue without agents that do not respond }
+    confirm: { from: parts/options.yaml, description: 'the name of the cluster, if new CAs disconnect all nodes at once' }
+    batch: { from: parts/options.yaml }
+    cluster_skip_unreachable: { from: parts/options.yaml }
   plan: ask
   result: true
   possible_values:

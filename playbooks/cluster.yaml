@@ -4,12 +4,12 @@
     A second run changes nothing. After an interruption, the same command continues.
   listed: { Single steps and special clusters: 53 }
   options:
-    kubeconfig: { type: path, description: also add the cluster to this kubeconfig }
-    discard_settings: { type: bool, description: accept the loss of node settings that tsplay did not write }
-    discard_volumes: { type: bool, description: let a reinstalled host replace a node that had volumes }
+    kubeconfig: { from: parts/options.yaml }
+    discard_settings: { from: parts/options.yaml }
+    discard_volumes: { from: parts/options.yaml, description: let a reinstalled host replace a node that had volumes }
     discard_data: { type: bool, description: accept the loss of your objects with a disabled component of k3s }
-    cluster_force_drain: { type: bool, flag: force-drain, description: continue if a drain fails or takes too long }
-    cluster_skip_unreachable: { type: bool, flag: skip-unreachable, description: continue without agents that do not respond }
+    cluster_force_drain: { from: parts/options.yaml }
+    cluster_skip_unreachable: { from: parts/options.yaml }
   plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>

@@ -10,8 +10,8 @@
     k3s_docker_agents: { type: int, flag: agents, description: the number of agents }
     k3s_docker_servers: { type: int, flag: servers, choices: ['1', '3', '5', '7'], description: 'the number of servers: 1, 3, 5 or 7' }
     k3s_docker_state: { type: str, flag: state, value: absent, choices: [present, absent], description: remove the cluster and its data }
-    cluster_force_drain: { type: bool, flag: force-drain, description: continue if a drain fails or takes too long }
-    kubeconfig: { type: path, description: the kubeconfig to add the cluster to (~/.kube/config) }
+    cluster_force_drain: { from: parts/options.yaml }
+    kubeconfig: { from: parts/options.yaml, description: the kubeconfig to add the cluster to (~/.kube/config) }
 
 - name: Run k3s in Docker
   hosts: all

@@ -7,8 +7,8 @@
     - tsplay download v1.37.1 --architectures amd64,arm64
   options:
     architectures: { type: list, choices: [amd64, arm64, arm, ppc64le, s390x], description: 'the architectures of the hosts, such as amd64,arm64 (amd64)' }
-    k3s_version: { type: version, build: k3s1, argument: true, description: the k3s version (as in the inventory) }
-    kubeadm_version: { type: version, argument: true, description: the Kubernetes version with kubeadm (as in the inventory) }
+    k3s_version: { from: parts/options.yaml }
+    kubeadm_version: { from: parts/options.yaml }
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 

@@ -8,7 +8,7 @@
     - tsplay kubeconfig --print
     - tsplay kubeconfig --for-user ann --role edit --role-namespace shop
   options:
-    kubeconfig: { type: path, description: 'the file (~/.kube/config; for a user, kubeconfigs/USER@CLUSTER.yaml next to the inventory)' }
+    kubeconfig: { from: parts/options.yaml, description: 'the file (~/.kube/config; for a user, kubeconfigs/USER@CLUSTER.yaml next to the inventory)' }
     print_kubeconfig: { type: bool, flag: print, result: true, excludes: [kubeconfig, use_context, replace_context, revoke], description: write it to standard output instead of a file }
     kubeconfig_server: { type: str, flag: server, value: URL, excludes: [revoke], description: 'reach the API server through this tunnel or VPN address, from now on; default: undo that' }
     use_context: { type: bool, description: make the cluster the current context }

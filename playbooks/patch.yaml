@@ -8,12 +8,12 @@
     - tsplay patch agent-1 agent-2 --check
     - tsplay patch --batch 2
   options:
-    cluster_named_nodes: { type: str, flag: node, value: NODE, argument: true, several: true, needs_declaration: true, description: 'the nodes to update, or their hosts (all)' }
+    cluster_named_nodes: { from: parts/options.yaml, description: 'the nodes to update, or their hosts (all)' }
     drain: { type: bool, flag: no-drain, description: do not drain the nodes }
     with_etcd: { type: bool, description: 'also update the separate etcd hosts, one at a time' }
-    batch: { type: amount, description: 'how many agents are updated at once, such as 3 or 25% (cluster_agents_at_once)' }
-    cluster_force_drain: { type: bool, flag: force-drain, description: continue if a drain fails or takes too long }
-    cluster_skip_unreachable: { type: bool, flag: skip-unreachable, description: continue without agents that do not respond }
+    batch: { from: parts/options.yaml, description: 'how many agents are updated at once, such as 3 or 25% (cluster_agents_at_once)' }
+    cluster_force_drain: { from: parts/options.yaml }
+    cluster_skip_unreachable: { from: parts/options.yaml }
   plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>

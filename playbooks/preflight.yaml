@@ -4,7 +4,7 @@
     Changes nothing.
   listed: { Single steps and special clusters: 50 }
   options:
-    cluster_skip_unreachable: { type: bool, flag: skip-unreachable, description: continue without agents that do not respond }
+    cluster_skip_unreachable: { from: parts/options.yaml }
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 

@@ -7,13 +7,13 @@
     - tsplay reboot agent-1 agent-2 --drain
     - tsplay reboot --batch 25%
   options:
-    cluster_named_nodes: { type: str, flag: node, value: NODE, argument: true, several: true, needs_declaration: true, description: 'the nodes to reboot, or their hosts (all)' }
+    cluster_named_nodes: { from: parts/options.yaml, description: 'the nodes to reboot, or their hosts (all)' }
     drain: { type: bool, description: drain each node first }
-    cluster_force_drain: { type: bool, flag: force-drain, description: 'drain, and continue if that fails or takes too long' }
+    cluster_force_drain: { from: parts/options.yaml, description: 'drain, and continue if that fails or takes too long' }
     with_etcd: { type: bool, description: 'also reboot the separate etcd hosts, one at a time' }
-    batch: { type: amount, description: 'how many agents reboot at once, such as 3 or 25% (cluster_agents_at_once)' }
+    batch: { from: parts/options.yaml, description: 'how many agents reboot at once, such as 3 or 25% (cluster_agents_at_once)' }
     min_uptime: { type: int, value: SECONDS, description: skip hosts that have been up for a shorter time }
-    cluster_skip_unreachable: { type: bool, flag: skip-unreachable, description: continue without agents that do not respond }
+    cluster_skip_unreachable: { from: parts/options.yaml }
   plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>

@@ -9,10 +9,10 @@
     pool: { type: str, value: GROUP, description: the group of agents }
     old: { type: list, value: HOSTS, description: the hosts or groups to replace; they may be down }
     replicas: { type: int, description: the size of a pool that has none in cluster_pool_sizes }
-    cluster_force_drain: { type: bool, flag: force-drain, formerly: force, description: continue if a drain fails or takes too long }
+    cluster_force_drain: { from: parts/options.yaml, formerly: force }
     force: { type: bool, flag: force-removal, description: 'also continue if the host of a working node is unreachable' }
-    discard_volumes: { type: bool, description: accept the loss of the volumes on the nodes that leave }
-    cluster_skip_unreachable: { type: bool, flag: skip-unreachable, description: continue without agents that do not respond }
+    discard_volumes: { from: parts/options.yaml }
+    cluster_skip_unreachable: { from: parts/options.yaml }
   plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>

@@ -5,7 +5,7 @@
     With --limit, it resets only hosts that are no longer nodes: run tsplay remove-node first.
   listed: { Change nodes: 28 }
   options:
-    confirm: { type: str, prompted: true, description: 'the name of the cluster, instead of the question' }
+    confirm: { from: parts/options.yaml, prompted: true }
     force: { type: bool, flag: force-reset, description: 'also reset hosts that the remaining nodes need, or that belong to another cluster' }
   # Not `confirm`: the second play asks, so that the question also comes when the file runs as a playbook.
   plan: show

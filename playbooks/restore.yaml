@@ -14,11 +14,11 @@
     snapshot_token_file: { type: path, exists: true, description: 'the token at the time of the snapshot, if no server has it' }
     from: { type: str, value: HOST, description: 'the server whose data to use, if too few servers remain for a majority' }
     lost: { type: list, value: HOSTS, description: permanently lost servers; all others must be reachable }
-    confirm: { type: str, description: 'the name of the cluster, instead of the question' }
+    confirm: { from: parts/options.yaml }
     other_cluster: { type: bool, description: allow a backup of another cluster }
     discard_data: { type: bool, description: 'with k3s, restore although the servers now disable a component of the backup' }
     delete_stale: { type: bool, description: delete nodes whose hosts are lost or not in the inventory }
-    cluster_skip_unreachable: { type: bool, flag: skip-unreachable, description: continue without agents that do not respond }
+    cluster_skip_unreachable: { from: parts/options.yaml }
   plan: confirm
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>

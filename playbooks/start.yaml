@@ -2,7 +2,7 @@
 - description: Starts k3s on all servers at once, then on agents.
   listed: { Change nodes: 27 }
   options:
-    cluster_skip_unreachable: { type: bool, flag: skip-unreachable, description: continue without agents that do not respond }
+    cluster_skip_unreachable: { from: parts/options.yaml }
   plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>

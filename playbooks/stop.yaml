@@ -5,7 +5,7 @@
   listed: { Change nodes: 26 }
   options:
     kill: { type: bool, description: also stop the pods }
-    cluster_skip_unreachable: { type: bool, flag: skip-unreachable, description: continue without agents that do not respond }
+    cluster_skip_unreachable: { from: parts/options.yaml }
   plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>

@@ -8,8 +8,8 @@
   options:
     new_token_file: { type: path, exists: true, description: read the new token from this file (k3s generates one) }
     save_token: { type: path, description: save the new token in this file }
-    batch: { type: amount, description: 'how many agents restart at once, such as 3 or 25% (cluster_agents_at_once)' }
-    cluster_skip_unreachable: { type: bool, flag: skip-unreachable, description: continue without agents that do not respond }
+    batch: { from: parts/options.yaml }
+    cluster_skip_unreachable: { from: parts/options.yaml }
   plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>

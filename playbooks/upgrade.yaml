@@ -9,11 +9,11 @@
   examples:
     - tsplay upgrade v1.37.1
   options:
-    k3s_version: { type: version, build: k3s1, argument: true, description: the k3s version (as in the inventory) }
-    kubeadm_version: { type: version, argument: true, description: the Kubernetes version with kubeadm (as in the inventory) }
-    discard_settings: { type: bool, description: accept the loss of node settings that tsplay did not write }
-    cluster_force_drain: { type: bool, flag: force-drain, description: continue if a drain fails or takes too long }
-    cluster_skip_unreachable: { type: bool, flag: skip-unreachable, description: continue without agents that do not respond }
+    k3s_version: { from: parts/options.yaml }
+    kubeadm_version: { from: parts/options.yaml }
+    discard_settings: { from: parts/options.yaml }
+    cluster_force_drain: { from: parts/options.yaml }
+    cluster_skip_unreachable: { from: parts/options.yaml }
   plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>

@@ -4,6 +4,7 @@ import type { Reporter, RunEvent } from '../events.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import type { OutlinedSummary } from '../modules/control/outline.js'
 import { rowLines } from '../report/rows.js'
+import { engineVariables } from '../run-names.js'
 import type { Redactor } from '../secrets/redact.js'
 import type { AppOptions } from './options/options.js'
 import type { Loaded } from './plan/predict.js'
@@ -83,7 +84,7 @@ export const withResult = (loaded: Loaded): Loaded => ({
     // A variable has requested a change, and the user has agreed.
     if (context.reviewed) return loaded.run({ ...options, result: undefined }, context, intercept)
     const output = createOutput(options.result, context)
-    const extraVars = new Map([...options.extraVars, ['tsplay_result', true]])
+    const extraVars = new Map([...options.extraVars, [engineVariables.result, true]])
     const exitCode = await loaded.run(
       { ...options, extraVars },
       { ...context, stdout: output.stream },

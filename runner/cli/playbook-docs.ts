@@ -11,11 +11,12 @@ import { declaredFlags } from './flags/replaced.js'
 import { type Flags, placeholderOf } from './flags/table.js'
 
 export function headerAt(path: string): PlaybookHeader | undefined {
-  const file = diskFiles().read(path)
+  const files = diskFiles()
+  const file = files.read(path)
   const ignore = (): void => undefined
   const node = file && parseYaml(file, ignore)
   const first = node?.kind === 'sequence' ? node.items[0] : undefined
-  return first?.kind === 'mapping' ? readHeader(first, ignore) : undefined
+  return first?.kind === 'mapping' ? readHeader(first, files, ignore) : undefined
 }
 
 export const shippedPath = (name: string): string => join(shippedFolder('playbooks', diskFiles()), name)

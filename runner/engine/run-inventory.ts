@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { type Diagnostic, formatDiagnostic, InputError } from '../errors.js'
 import { type Addition, type LoadedInventory, readHostKey } from '../inventory/index.js'
 import { ModuleFailure } from '../modules/kit/module.js'
+import { skippedGroup } from '../run-names.js'
 import { createHostRun, type HostRun } from './host/host.js'
 
 /** The inventory of a run. Tasks can add hosts and groups to it. */
@@ -21,7 +22,7 @@ export interface LiveInventory {
 
 /** Returns the hosts that a task has put into the group `tsplay_skipped`. Later plays leave them out, as `--limit` would. */
 export const skippedHosts = ({ current }: LiveInventory): ReadonlySet<string> =>
-  current.groups.get('tsplay_skipped')?.hosts ?? new Set()
+  current.groups.get(skippedGroup)?.hosts ?? new Set()
 
 export function createLiveInventory(loaded: LoadedInventory, hosts: Map<string, HostRun>): LiveInventory {
   let additions: Addition[] = []

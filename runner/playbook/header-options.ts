@@ -1,7 +1,10 @@
+import { dirname, resolve } from 'node:path'
 import { z } from 'zod'
 import type { Report } from '../errors.js'
+import type { Files } from '../syntax/files.js'
 import type { MappingEntry } from '../syntax/node.js'
 import { toPlain } from '../syntax/read.js'
+import { parseYaml } from '../syntax/yaml.js'
 
 /** A function, because most runs have no header. */
 export const optionDeclaration = () =>
@@ -51,8 +54,16 @@ export const dashed = (variable: string): string => variable.replaceAll('_', '-'
 
 let declaration: ReturnType<typeof optionDeclaration> | undefined
 
-/** Reads an entry of `options` in a playbook's header. */
-export function readOption({ key, value }: MappingEntry, report: Report): PlaybookOption {
+/** Returns the declaration of an option in the header of another playbook. */
+function declarationIn(path: string, name: string, files: Files, report: Report): object | undefined {
+  const file = files.read(path)
+  const node = file && parseYaml(file, report)
+  const found: unknown = node && Object(toPlain(node))[0]?.options?.[name]
+  return typeof found === 'string' ? { description: found } : found ? Object(found) : undefined
+}
+
+/** Reads an entry of `options` in a playbook's header. Its own fields override those that it takes `from` another file. */
+export function readOption({ key, value }: MappingEntry, files: Files, report: Report): PlaybookOption {
   const fail = (message: string): PlaybookOption => {
     report({ code: 'structure', message, span: value.span })
     return { description: '' }
@@ -60,8 +71,14 @@ export function readOption({ key, value }: MappingEntry, report: Report): Playbo
   const plain = toPlain(value)
   if (typeof plain === 'string') return { description: plain.trim() }
   if (value.kind !== 'mapping') return fail(`the description of '${key}' must be text`)
+  const { from, ...own } = plain as Record<string, unknown>
+  const shared =
+    from === undefined
+      ? {}
+      : declarationIn(resolve(dirname(value.span.file.path), String(from)), key, files, report)
+  if (!shared) return fail(`the option '${key}': ${from} does not exist, or does not declare it`)
   declaration ??= optionDeclaration()
-  const { data, error } = declaration.safeParse(plain, { jitless: true })
+  const { data, error } = declaration.safeParse({ ...shared, ...own }, { jitless: true })
   if (data) return { ...data, flag: data.flag ?? dashed(key) }
   const { path, message } = error.issues[0]!
   return fail([`the option '${key}'`, ...path, message].join(': '))

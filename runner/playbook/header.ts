@@ -1,5 +1,6 @@
 import type { Report } from '../errors.js'
 import type { Span } from '../source.js'
+import type { Files } from '../syntax/files.js'
 import type { MappingNode, Node } from '../syntax/node.js'
 import { asMapping, entryOf, toPlain } from '../syntax/read.js'
 import { type PlaybookOption, readOption } from './header-options.js'
@@ -41,7 +42,7 @@ const fields = [
 ]
 
 /** Parses a playbook header. Returns undefined if the entry is a play or an import. */
-export function readHeader(mapping: MappingNode, report: Report): PlaybookHeader | undefined {
+export function readHeader(mapping: MappingNode, files: Files, report: Report): PlaybookHeader | undefined {
   const part = entryOf(mapping, 'part')
   const description = (part ?? entryOf(mapping, 'description'))?.value
   if (!description || !mapping.entries.every(({ key }) => fields.includes(key))) return undefined
@@ -71,7 +72,7 @@ export function readHeader(mapping: MappingNode, report: Report): PlaybookHeader
     examples: itemsOf('examples').map((node) => textOf(node, 'an example')),
     checks: new Map(itemsOf('checks').map((node) => [textOf(node, 'the name of a check'), node.span])),
     description: textOf(description, part ? "'part'" : "'description'"),
-    options: new Map(entriesOf('options').map((entry) => [entry.key, readOption(entry, report)])),
+    options: new Map(entriesOf('options').map((entry) => [entry.key, readOption(entry, files, report)])),
     isPart: part !== undefined,
     possibleValues: new Map(entriesOf('possible_values').map(({ key, value }) => [key, value])),
   }

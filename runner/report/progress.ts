@@ -1,5 +1,6 @@
 import type { HostTaskResult, RunEvent } from '../events.js'
 import { hostList } from '../host-ranges.js'
+import { playbookVariables } from '../run-names.js'
 import { isFailure, oneLine, seconds } from './format.js'
 import { createChecklist, type PlannedStep } from './steps.js'
 
@@ -78,7 +79,7 @@ export function createProgress(
       batch.hasFailed = true
       report()
     }
-    const { tsplay_step: named } = Object(result.items[0]?.result.ansible_facts) as { tsplay_step?: unknown }
+    const named: unknown = Object(result.items[0]?.result.ansible_facts)[playbookVariables.step]
     const [action, ...subjects] = Array.isArray(named) ? named.map(String) : []
     if (action !== undefined)
       batch.actions.set(action, new Set([...(batch.actions.get(action) ?? []), ...subjects]))

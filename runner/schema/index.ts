@@ -82,9 +82,12 @@ const schemaBuilders: Readonly<Record<SchemaName, (library: Library) => Schema>>
 
 const keyword = (type: string, description: string): Schema => ({ description, type })
 
-function optionSchema(): Schema {
-  const { $schema: _dialect, ...schema } = z.toJSONSchema(optionDeclaration())
-  return schema as Schema
+function optionSchemas(): Schema[] {
+  const from = z.string().describe('The playbook whose header declares the option. Other fields override it.')
+  return [optionDeclaration(), optionDeclaration().partial().extend({ from })].map((declaration) => {
+    const { $schema: _dialect, ...schema } = z.toJSONSchema(declaration)
+    return schema as Schema
+  })
 }
 
 const playbookHeader = (): Schema => ({
@@ -107,7 +110,7 @@ const playbookHeader = (): Schema => ({
     checks: keyword('array', 'Functions of roles that check the inventory before the run.'),
     options: {
       ...keyword('object', 'The variables of the command line. One with a type has a flag.'),
-      additionalProperties: { anyOf: [{ type: 'string' }, optionSchema()] },
+      additionalProperties: { anyOf: [{ type: 'string' }, ...optionSchemas()] },
     },
   },
   additionalProperties: false,

@@ -12,23 +12,10 @@ export function asSequence(node: Node, what: string, report: Report): SequenceNo
   return node.kind === 'sequence' ? node : mismatch(node, what, 'a list', report)
 }
 
-/** Returns the node's string. Rejects numbers and booleans, because YAML has already altered their text. */
-export function asString(node: Node, what: string, report: Report): string | undefined {
-  if (node.kind === 'scalar' && typeof node.value === 'string') return node.value
-  const guessed = node.kind === 'scalar' && node.style === 'plain' && node.value !== null
-  return mismatch(node, what, 'text', report, guessed ? `quote it: "${node.raw}"` : undefined)
-}
-
 /** Returns the node's boolean, or reports an error. */
 export function asBoolean(node: Node, what: string, report: Report): boolean | undefined {
   if (node.kind === 'scalar' && typeof node.value === 'boolean') return node.value
   return mismatch(node, what, 'true or false', report)
-}
-
-/** Returns the node's number, or reports an error. */
-export function asNumber(node: Node, what: string, report: Report): number | undefined {
-  if (node.kind === 'scalar' && typeof node.value === 'number') return node.value
-  return mismatch(node, what, 'a number', report)
 }
 
 /** Returns the entry with this key, if any. */

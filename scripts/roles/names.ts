@@ -1,3 +1,4 @@
+import { playbookVariables } from '../../runner/run-names.js'
 import { magicNames } from '../../runner/vars/magic.js'
 import { type Declaration, declarationsIn, isFromUser } from './declarations.js'
 import { aliases, interfaceOf, oncePerFile, type Problem, placeOf, roleOf, type Sources } from './sources.js'
@@ -36,8 +37,8 @@ export function undeclaredRead(name: string, reader: string, { set }: Names): st
   )
 }
 
-const readByEngine =
-  /^(ansible_\w+|tsplay_step|tsplay_topic|tsplay_phase|tsplay_changes|tsplay_no_answer|tsplay_reuses_check|tsplay_plan_key|tsplay_confirmation)$/
+const isReadByEngine = (name: string): boolean =>
+  name.startsWith('ansible_') || Object.values<string>(playbookVariables).includes(name)
 
 /** Finds declarations that nothing sets, and private values that nothing reads. The compiler finds the wrong reads. */
 export function nameProblems(sources: Sources): Problem[] {
@@ -52,7 +53,7 @@ export function nameProblems(sources: Sources): Problem[] {
   const files = byName(sources.map((file) => ({ name: roleOf(file.path), words: wordsIn(file) })))
   const reads = (role: string, name: string) => files.get(role)?.some(({ words }) => words.has(name))
   for (const [name, values] of set) {
-    if (declared.has(name) || readByEngine.test(name)) continue
+    if (declared.has(name) || isReadByEngine(name)) continue
     for (const value of values) {
       const role = setterOf(value)
       const report = (message: string) => problems.push({ at: placeOf(value.span), message })

@@ -4,6 +4,7 @@ import { type ExitCode, exitCodes, hasFailed } from '../../exit-codes.js'
 import { hostList } from '../../host-ranges.js'
 import type { Reviewed } from '../../report/brief.js'
 import { rowLines } from '../../report/rows.js'
+import { engineVariables, playbookVariables } from '../../run-names.js'
 import type { Redactor } from '../../secrets/redact.js'
 import type { AppOptions } from '../options/options.js'
 import type { ProcessContext } from '../process-context.js'
@@ -64,7 +65,7 @@ function conclude(
   options: AppOptions,
   startMs: number,
 ): Omit<Prediction, 'loadedFiles' | 'taskFiles'> {
-  const [own, key, { redactor }] = [run.summaries.get(title), textOf(run, 'tsplay_plan_key'), run]
+  const [own, key, { redactor }] = [run.summaries.get(title), textOf(run, playbookVariables.planKey), run]
   const outline = own?.outline ?? emptyOutline
   const unkeyed = 'the saved plan does not compare secrets, because the hosts have no key yet'
   const warnings = [...outline.warnings, ...(usesFile(options) && key === undefined ? [unkeyed] : [])]
@@ -83,7 +84,7 @@ function conclude(
   }))
   return {
     ...{ exitCode: exitCode as ExitCode, isComplete, plan, findings, summaries, key, redactor },
-    confirmation: options.asksForName ? textOf(run, 'tsplay_confirmation') : undefined,
+    confirmation: options.asksForName ? textOf(run, playbookVariables.confirmation) : undefined,
     hasChanges: allChanges(plan).length + plan.steps.length > 0,
     clock: clockOf(run, startMs),
     rows,
@@ -132,7 +133,7 @@ export async function predict(
       summaries: [...summaries.filter((summary) => summary !== own), { ...own, title, lines, rows }],
     }
   }
-  const extraVars = new Map([...options.extraVars, ['tsplay_needs_key', usesFile(options)]])
+  const extraVars = new Map([...options.extraVars, [engineVariables.needsKey, usesFile(options)]])
   const stopWatching = loaded.watch((path) => taskFiles.push(path))
   await loaded.run({ ...options, check: true, extraVars }, context, intercept).finally(stopWatching)
   return { ...result!, loadedFiles: loaded.files, taskFiles }

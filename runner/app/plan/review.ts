@@ -5,6 +5,7 @@ import { usage } from '../../errors.js'
 import { type ExitCode, exitCodes } from '../../exit-codes.js'
 import { createBriefReporter } from '../../report/brief.js'
 import { oneLine } from '../../report/format.js'
+import { engineVariables } from '../../run-names.js'
 import type { AppOptions } from '../options/options.js'
 import type { ProcessContext } from '../process-context.js'
 import { replaceFile } from '../replace-file.js'
@@ -116,7 +117,7 @@ export async function runReviewed(
   if (!shown.hasChanges) return exitCodes.ok
   const exitCode = review === 'ask' ? await confirm(loaded, sharing, context, shown) : exitCodes.ok
   if (exitCode !== exitCodes.ok) return exitCode
-  const extraVars = new Map([...options.extraVars, ['tsplay_approved', shown.summaries]])
+  const extraVars = new Map([...options.extraVars, [engineVariables.approved, shown.summaries]])
   if (shown.confirmation !== undefined) extraVars.set('confirm', shown.confirmation)
   // Drains, restarts and removals are steps. They are planned from a new survey.
   const real = { ...(shown.plan.steps.length > 0 ? options : sharing), extraVars }

@@ -6,6 +6,7 @@ import { hasOptionalGroups } from '../../playbook/check/hosts.js'
 import { dialectOf } from '../../playbook/dialect.js'
 import { keywordValue } from '../../playbook/keyword-values.js'
 import type { HostOrder, Play, Task } from '../../playbook/plays.js'
+import { engineVariables, playbookVariables } from '../../run-names.js'
 import type { Batch, Run } from '../context.js'
 import type { ControllerFactory } from '../controller.js'
 import { createHostRun, type HostRun, isRemoved, setState, updateHost } from '../host/host.js'
@@ -99,7 +100,7 @@ export async function runPlay(
   const allHosts = isReordered ? playHosts(run, { ...play, order: 'inventory' }) : names
   const scope = taskScope(run, { ...batchOf(play), allHosts, hosts: active }, createHostRun('localhost'))
   const index = run.options.shard && { index: given.index }
-  const phase = run.options.extraVars.has('tsplay_approved') && phaseOf(scope)
+  const phase = run.options.extraVars.has(engineVariables.approved) && phaseOf(scope)
   run.emit({
     type: 'play_started',
     play: playName,
@@ -128,7 +129,7 @@ export async function runPlay(
 /** The phase only names a step in the output, so an error in it must not stop the play. */
 function phaseOf(scope: Scope): unknown {
   try {
-    return scope.lookup('tsplay_phase')?.value
+    return scope.lookup(playbookVariables.phase)?.value
   } catch (error) {
     if (error instanceof EvaluationError) return undefined
     throw error

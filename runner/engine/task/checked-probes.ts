@@ -1,4 +1,5 @@
 import type { Scope } from '../../expression/compiled.js'
+import { playbookVariables } from '../../run-names.js'
 import { maxPrefetchAgeMs } from '../freshness.js'
 import type { Planned } from './module.js'
 
@@ -31,4 +32,5 @@ export function createCheckedProbes(now: () => number = () => performance.now())
   }
 }
 
-export const allowsReuse = (scope: Scope): boolean => scope.lookup('tsplay_reuses_check')?.value === true
+export const allowsReuse = (scope: Scope): boolean =>
+  scope.lookup(playbookVariables.reusesCheck)?.value === true

@@ -3,6 +3,7 @@ import type { PredictedChange, PredictedTask } from '../../events.js'
 import type { Scope } from '../../expression/compiled.js'
 import { findModule } from '../../modules/registry.js'
 import type { Task } from '../../playbook/plays.js'
+import { playbookVariables } from '../../run-names.js'
 import { maskLogins, maskText } from '../../secrets/rule/in-text.js'
 import { mayChange } from '../resume/rules.js'
 import { publicPaths } from './hidden.js'
@@ -51,12 +52,12 @@ export function predictedTask(
   const isListed = changes.length > 0 || outcomes.some(({ says }) => says !== undefined)
   if (!task.isShipped || !isListed) return { changes }
   const variables = scope()
-  const topic = variables.lookup('tsplay_topic')?.value as string | undefined
+  const topic = variables.lookup(playbookVariables.topic)?.value as string | undefined
   // A script cannot say what it changes, so its task may.
   const described = (change: PredictedChange): PredictedChange => {
     const phrases = change.isUnknown
       ? undefined
-      : (variables.lookup('tsplay_changes')?.value as Phrase[] | undefined)
+      : (variables.lookup(playbookVariables.changes)?.value as Phrase[] | undefined)
     return phrases ? { ...change, phrases } : change
   }
   return { topic, changes: changes.map(described) }

@@ -1,6 +1,7 @@
 import { commandLine } from '../../advice.js'
 import type { ItemResult, ShownProblem } from '../../events.js'
 import { asProblem, type Place, type Reason, type Remedy, refusal } from '../../problems.js'
+import { playbookVariables } from '../../run-names.js'
 import { codeFrame, formatPosition, type Span } from '../../source.js'
 import { type ConnectErrorCode, isNoAnswer } from '../../transport/transport.js'
 import { spanWithin } from '../../vars/place.js'
@@ -69,7 +70,7 @@ export function problemFields(
   const isShipped = task.isShipped ?? batch.play.isShipped
   if (!given && !((failedIn === 'connection' || task.action.kind === 'control') && isShipped)) return {}
   if (connectError === 'host-key-unknown') return { problems: ofMessage(acceptKeys) }
-  const ways = isNoAnswer(connectError) && scopeOf(undefined).lookup('tsplay_no_answer')?.value
+  const ways = isNoAnswer(connectError) && scopeOf(undefined).lookup(playbookVariables.noAnswer)?.value
   if (Array.isArray(ways))
     return {
       problems: ofMessage(...(hint ? [`hint: ${hint}`] : []), ...ways),

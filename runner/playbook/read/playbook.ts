@@ -54,7 +54,7 @@ function readPlaybook(path: string, outer: Reader, origin: Origin): ParsedPlay[]
   for (const item of expectList(node, 'a playbook', reader)) {
     const written = asMapping(item, 'a play', reader.report)
     if (!written) continue
-    const header = readHeader(written, reader.report)
+    const header = readHeader(written, reader.files, reader.report)
     if (header) {
       for (const name of header.options.keys()) reader.playbookOptions.add(name)
       for (const [name, span] of header.checks ?? []) reader.checks.set(name, span)

@@ -12,6 +12,7 @@ import { parserRows } from '../../../runner/cli/flags/table.js'
 import { parseOptions } from '../../../runner/cli/parse-options.js'
 import { playbookCommand, playbookCommands } from '../../../runner/cli/playbook-commands.js'
 import { shippedPath } from '../../../runner/cli/playbook-docs.js'
+import { loadPlan } from '../../../runner/playbook/load.js'
 import { diskFiles } from '../../../runner/syntax/files.js'
 import { temporaryFolder } from '../../support/playbook.js'
 import { copyFromRelease } from '../../support/releases.js'
@@ -153,6 +154,20 @@ it.each(['d93b57fd', 'acbcdf00'])(
       expect(() => parse(`${name} a`, cwd)).toThrow('does not take NODE')
   },
 )
+
+it('an option takes its declaration from another file, and overrides its fields', () => {
+  const cwd = project({
+    'shared.yaml': '- { part: Options., options: { age: { type: int, flag: days, description: days } } }',
+    'same.yaml': '- { description: Same., options: { age: { from: shared.yaml } } }',
+    'own.yaml': '- { description: Own., options: { age: { from: shared.yaml, flag: max-age } } }',
+    'typo.yaml': '- { description: Typo., options: { aeg: { from: shared.yaml } } }',
+  })
+  expect(parse('same.yaml --days 7', cwd).variables).toEqual({ age: 7 })
+  expect(parse('own.yaml --max-age 7', cwd).variables).toEqual({ age: 7 })
+  expect(() =>
+    loadPlan({ playbooks: ['typo.yaml'], inventories: [], extraVars: new Map(), files: diskFiles(), cwd }),
+  ).toThrow("the option 'aeg': shared.yaml does not exist, or does not declare it")
+})
 
 it("a user's playbook declares flags, but none of a run", () => {
   const playbook = (name: string) =>

@@ -6,14 +6,7 @@ import { type Diagnostic, InputError } from '../../../runner/errors.js'
 import { codeFrame } from '../../../runner/source.js'
 import { diskFiles } from '../../../runner/syntax/files.js'
 import type { MappingNode } from '../../../runner/syntax/node.js'
-import {
-  asBoolean,
-  asMapping,
-  asNumber,
-  asSequence,
-  asString,
-  unknownKeys,
-} from '../../../runner/syntax/read.js'
+import { asBoolean, asMapping, asSequence, unknownKeys } from '../../../runner/syntax/read.js'
 import { formatBrief, read, source } from './support.js'
 
 describe('schema readers', () => {
@@ -26,8 +19,6 @@ describe('schema readers', () => {
 
   it('return values of the expected type', () => {
     const { found, report } = collect()
-    expect(asString(entry('t'), 'x', report)).toBe('text')
-    expect(asNumber(entry('n'), 'x', report)).toBe(1.5)
     expect(asBoolean(entry('b'), 'x', report)).toBe(true)
     expect(asSequence(entry('l'), 'x', report)?.items).toHaveLength(1)
     expect(asMapping(entry('m'), 'x', report)?.entries).toEqual([])
@@ -36,15 +27,12 @@ describe('schema readers', () => {
 
   it('report values of another type', () => {
     const { found, report } = collect()
-    asString(entry('b'), 'name', report)
     asMapping(entry('l'), 'args', report)
     asBoolean(entry('z'), 'become', report)
     expect(found.map(formatBrief)).toEqual([
-      '3:4 name must be text, not true or false',
       '4:4 args must be a mapping, not a list',
       '6:3 become must be true or false, not nothing',
     ])
-    expect(found[0]!.hint).toBe('quote it: "yes"')
   })
 
   it('report unknown keys with a suggestion', () => {

@@ -1,0 +1,20 @@
+# yaml-language-server: $schema=../../.schemas/playbook.schema.json
+- part: Chooses the hosts that join and leave, and groups them.
+
+- name: Plan the change
+  hosts: <%= kube_hosts %>
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    # surplusHosts in kube_remove/lib/pool-sizes.ts picks those that leave.
+    - name: Choose the hosts that join and leave
+      import_role: { name: kube_scale }
+
+    - import_role: { name: kube_ownership, tasks_from: require }
+      when: "['join', 'stay', 'leave'].includes(kube_scale.action[inventory_hostname])"
+
+    - import_role: { name: kube_remove, tasks_from: plan }
+      vars: { cluster_remove_names: <%= kube_scale_removals %> }
+
+    - import_role: { name: kube_remove, tasks_from: group-hosts }

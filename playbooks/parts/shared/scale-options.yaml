@@ -1,0 +1,9 @@
+# yaml-language-server: $schema=../../.schemas/playbook.schema.json
+- part: Checks the pool and its size.
+
+- name: Check the options
+  hosts: <%= kube_hosts %>
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - import_role: { name: kube_scale, tasks_from: check-pool }

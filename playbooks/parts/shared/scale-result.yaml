@@ -1,0 +1,11 @@
+# yaml-language-server: $schema=../../.schemas/playbook.schema.json
+- part: Reports the nodes, and fails if one has not left.
+
+- name: Show the result
+  hosts: <%= kube_hosts %>
+  become: true
+  gather_facts: false
+  tasks:
+    - import_role: { name: kube_remove, tasks_from: query-nodes }
+    - import_role: { name: kube_scale, tasks_from: report }
+    - import_role: { name: kube_remove, tasks_from: check-removed }

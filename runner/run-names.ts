@@ -1,0 +1,34 @@
+/** The names by which playbooks and the engine steer each other. docs/apply-reference.md describes them. */
+
+/** The variables that the engine gives to a run. */
+export const engineVariables = {
+  /** The summaries of the approved plan, in the run that applies it. */
+  approved: 'tsplay_approved',
+  /** Whether the run saves or reads a plan file, and so needs `planKey`. */
+  needsKey: 'tsplay_needs_key',
+  /** Whether the command prints only the summary `Result`. */
+  result: 'tsplay_result',
+} as const
+
+/** The variables that playbooks set for the engine. */
+export const playbookVariables = {
+  /** The phrases of a task's changes, in the plan. */
+  changes: 'tsplay_changes',
+  /** The name that the user must type to approve the plan. */
+  confirmation: 'tsplay_confirmation',
+  /** The remedies for a host that does not answer. */
+  noAnswer: 'tsplay_no_answer',
+  /** The phase of a play, which ticks a step of the outline. */
+  phase: 'tsplay_phase',
+  /** The secret for the digests of a saved plan. */
+  planKey: 'tsplay_plan_key',
+  /** Whether read-only tasks may reuse their results from the check. */
+  reusesCheck: 'tsplay_reuses_check',
+  /** An action and its subjects, such as `[restart, web-1]`. */
+  step: 'tsplay_step',
+  /** The topic of a task, by which an outline covers it. */
+  topic: 'tsplay_topic',
+} as const
+
+/** The group whose hosts later plays leave out. */
+export const skippedGroup = 'tsplay_skipped'
