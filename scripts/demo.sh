@@ -1,5 +1,5 @@
 #!/bin/sh
-# npm run demo: starts lab hosts, installs a cluster on them, and shows that a second run changes nothing.
+# npm run demo: starts lab hosts, creates a cluster on them, shrinks it, and repairs a reinstalled worker.
 # Select the distribution with --k3s FOLDER|VERSION|stand-in or --kubeadm. Default: the first available of k3s, kubeadm, stand-in.
 set -eu
 release=v1.37.1+k3s1
@@ -18,7 +18,7 @@ if [ "$k3s" != kubeadm ] && [ -d "$k3s" ]; then k3s=$(cd "$k3s" && pwd); fi
 cd "$(dirname "$0")/.."
 heading() { printf '\n\033[1m%s\033[0m\n' "$*"; }
 
-heading '1. What the demo needs: npm packages, the build, Debian packages'
+heading '1. What the demo needs: npm packages and the build'
 sh scripts/setup.sh
 
 reachable() {
@@ -58,15 +58,27 @@ tsplay() {
 heading '3. The cluster'
 tsplay -i .lab/inventory.yaml cluster.yaml
 
-heading '4. Its nodes, as a server sees them'
-npx tsx test/lab/cli.ts ssh server-1 "sudo $kubectl get nodes -o wide"
-
-heading '5. The same again: nothing changes'
+heading '4. The same again: nothing changes'
 tsplay -i .lab/inventory.yaml cluster.yaml
 
+heading '5. Its status'
+tsplay status -i .lab/inventory.yaml
+
+heading '6. A smaller pool: the inventory gets cluster_pool_sizes: { agent: 1 }'
+sed -i 's/^  vars:$/&\n    cluster_pool_sizes: { agent: 1 }/' .lab/inventory.yaml
+tsplay apply --yes -i .lab/inventory.yaml
+
+heading '7. A worker is reinstalled: status names the remedy, and the worker returns'
+npx tsx test/lab/cli.ts fresh agent-1
+tsplay status -i .lab/inventory.yaml
+tsplay apply --yes -i .lab/inventory.yaml
+
+heading '8. The nodes, as a server sees them'
+npx tsx test/lab/cli.ts ssh server-1 "sudo $kubectl get nodes"
+
 if [ "$k3s" != stand-in ]; then
-  heading '6. Pods on every node test the network'
-  tsplay -i .lab/inventory.yaml verify.yaml
+  heading '9. Pods on every node test the network'
+  tsplay verify -i .lab/inventory.yaml
 fi
 
 printf '\nThis was %s.\n' "$description"
