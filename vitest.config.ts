@@ -2,10 +2,8 @@ import { availableParallelism } from 'node:os'
 import { resolve } from 'node:path'
 import { defineConfig } from 'vitest/config'
 import { v8Flags } from './scripts/bundle/v8-flags.js'
-import { comparisonProjects, scenarioProjects } from './test/projects.js'
-import { LongestFirst } from './test/sequence.js'
-import { constantImports } from './test/workers/constant-imports.js'
-import { cacheOnlyWorkers } from './test/workers/module-cache.js'
+import { comparisons } from './test/differential/comparisons.js'
+import { isSlow } from './test/slow.js'
 
 /** Runs in tests leave no journal and no connection behind, and behave the same with or without Ansible. */
 const env = {
@@ -35,7 +33,7 @@ export const unit = {
   environment: 'node',
   env,
   expect: patient,
-  setupFiles: ['test/support/properties.ts', 'test/workers/setup.ts'],
+  setupFiles: ['test/support/properties.ts', 'test/support/built-tables.ts'],
   execArgv,
   // Reading the program anew for every file would take longer than most of them.
   isolate: false,
@@ -57,7 +55,7 @@ const lab = {
   env,
   expect: patient,
   globalSetup: ['test/lab/setup.ts'],
-  setupFiles: ['test/workers/setup.ts'],
+  setupFiles: ['test/support/built-tables.ts'],
   execArgv,
   isolate: false,
   // These only end hanging tests. A run of a playbook has its own limit of 280 s.
@@ -77,15 +75,10 @@ const long = {
   server: { deps: { external: [/\/dist\/runner\//] } },
 }
 
-/** Each stage of a test run would otherwise transform all sources again. */
-const experimental = { fsModuleCache: true }
-
 const testsIn = (...folders: string[]): string[] => folders.map((folder) => `test/${folder}/**/*.test.ts`)
 
 export default defineConfig({
   test: {
-    experimental,
-    sequence: { sequencer: LongestFirst },
     projects: [
       {
         test: {
@@ -101,34 +94,17 @@ export default defineConfig({
       {
         test: {
           ...lab,
-          name: 'smoke',
-          include: testsIn('smoke'),
-          maxWorkers: 1,
+          name: 'lab',
+          include: testsIn('lab', 'e2e', ...(isSlow ? ['slow'] : [])),
+          // Each worker has its own lab (test/lab/ours.ts). Its tests often wait, so four keep two cores busy.
+          maxWorkers: Number(process.env.TSPLAY_LABS) || 4,
           sequence: { groupOrder: 2 },
         },
       },
+      { test: { ...long, name: 'real', include: ['test/real/real.test.ts'], sequence: { groupOrder: 3 } } },
       {
-        test: {
-          ...lab,
-          name: 'lab',
-          include: testsIn('lab', 'e2e'),
-          // Each worker has its own lab (test/lab/ours.ts). Its tests often wait, so four keep two cores busy.
-          maxWorkers: Number(process.env.TSPLAY_LABS) || 4,
-          sequence: { groupOrder: 3 },
-        },
+        test: { ...long, name: 'compare', include: Object.values(comparisons), sequence: { groupOrder: 4 } },
       },
-      {
-        test: {
-          ...lab,
-          name: 'nightly',
-          include: testsIn('nightly'),
-          maxWorkers: Number(process.env.TSPLAY_LABS) || 2,
-          sequence: { groupOrder: 4 },
-        },
-      },
-      ...Object.entries({ ...scenarioProjects, ...comparisonProjects }).map(([name, file], index) => ({
-        test: { ...long, name, include: [file], sequence: { groupOrder: 5 + index } },
-      })),
-    ].map(({ test }) => ({ test: { ...test, experimental }, plugins: [constantImports, cacheOnlyWorkers] })),
+    ],
   },
 })

@@ -8,6 +8,7 @@ import { modulePages } from './docs/modules.js'
 import { roleIndexPage } from './docs/role-index.js'
 import { rolePages } from './docs/roles.js'
 import { screenPages } from './docs/screens.js'
+import { testedPage } from './docs/tested.js'
 import { variablesPage } from './docs/variables.js'
 
 /** The generated documentation pages and role README tables, by path. A test checks that they are up to date. */
@@ -18,6 +19,7 @@ export const pages: Readonly<Record<string, () => string>> = {
   'docs/exit-codes.md': exitCodesPage,
   'docs/expressions.md': expressionsPage,
   'docs/keywords.md': keywordsPage,
+  'docs/tested.md': testedPage,
   'docs/variables.md': variablesPage,
   'roles/README.md': roleIndexPage,
   ...modulePages(),

@@ -2,6 +2,7 @@
 # npm run record [-- --new] [FILE…]: runs ansible-core and saves its results in test/recorded as reference output for the tests.
 # Requires Python 3.11 or newer, and a lab for the module tests. --new records only new or changed cases; FILE selects the tests.
 set -eu
+export TSPLAY_SLOW=1
 cd "$(dirname "$0")/.."
 version=2.19
 environment=${TSPLAY_ANSIBLE:-$PWD/.lab/ansible-$version}
@@ -22,6 +23,6 @@ if [ $# = 0 ]; then
   done
   sh scripts/setup-ansible.sh
   sh scripts/setup-kubernetes.sh
-  set -- test/unit/inventory/ansible.test.ts test/integration/python/same.test.ts test/integration/roles/kubernetes/same.test.ts test/e2e/language test/nightly/modules/ansible.test.ts
+  set -- test/unit/inventory/ansible.test.ts test/integration/python/same.test.ts test/integration/roles/kubernetes/same.test.ts test/e2e/language test/slow/modules/ansible.test.ts
 fi
 exec npx vitest run "$@"

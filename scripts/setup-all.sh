@@ -7,11 +7,14 @@ sh scripts/setup-kubernetes.sh &
 kubernetes=$!
 sh scripts/setup-ansible.sh &
 ansible=$!
-sh scripts/setup.sh || status=1
+sh scripts/setup.sh &
+build=$!
+sh scripts/setup-tools.sh || status=1
 # For the tests of the HTML report.
 if ! command -v chromium >/dev/null && ! command -v google-chrome >/dev/null; then
   { apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends chromium >/dev/null; } || status=1
 fi
+wait "$build" || status=1
 wait "$kubernetes" || status=1
 wait "$ansible" || status=1
 exit "$status"

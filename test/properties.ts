@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 
 /**
- * `npm run test:properties -- [TIMES] [SEED]` runs the property tests with TIMES as many generated values (default: 50) and the
+ * `npx tsx test/properties.ts [TIMES] [SEED]` runs the property tests with TIMES as many generated values (default: 50) and the
  * given seed (default: random). A failure prints its seed; add the failing value as a regular test.
  */
 const [times = '50', seed = String(Date.now() % 2 ** 31)] = process.argv.slice(2)

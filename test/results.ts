@@ -3,7 +3,8 @@ import { relative } from 'node:path'
 
 export interface Results {
   readonly passed: number
-  readonly skipped: number
+  /** The names of the skipped tests. */
+  readonly skipped: readonly string[]
   readonly failures: readonly Failure[]
   readonly durations: readonly Duration[]
 }
@@ -22,8 +23,6 @@ interface Failure {
 /** The subset of vitest's JSON report that is used here. */
 interface JsonReport {
   readonly numPassedTests: number
-  readonly numPendingTests: number
-  readonly numTodoTests: number
   readonly testResults: readonly {
     readonly name: string
     readonly status: string
@@ -47,7 +46,9 @@ export function readResults(report: string, status: number, forbidsSkips: boolea
     const failures = json.testResults.flatMap(failuresOf)
     return {
       passed: json.numPassedTests,
-      skipped: json.numPendingTests + json.numTodoTests - skips.length,
+      skipped: json.testResults
+        .flatMap(skippedIn)
+        .filter((name) => !skips.some((skip) => skip.name === name)),
       failures: [...(status !== 0 && failures.length === 0 ? [exitFailure] : failures), ...skips],
       durations: json.testResults.map(({ name, startTime, endTime }) => ({
         path: relative('.', name),
@@ -55,7 +56,7 @@ export function readResults(report: string, status: number, forbidsSkips: boolea
       })),
     }
   } catch {
-    return { passed: 0, skipped: 0, failures: [exitFailure], durations: [] }
+    return { passed: 0, skipped: [], failures: [exitFailure], durations: [] }
   }
 }
 
@@ -69,6 +70,11 @@ function failuresOf(file: JsonReport['testResults'][number]): Failure[] {
   }))
 }
 
+const skippedIn = (file: JsonReport['testResults'][number]): string[] =>
+  file.assertionResults
+    .filter(({ status }) => !['passed', 'failed'].includes(status))
+    .map((test) => `${relative('.', file.name)} > ${test.fullName}`)
+
 /** Files whose skips are not caused by a missing tool, so the setup cannot prevent them. */
 const allowedSkips = [
   // Skipped if the machine already has swap or runs systemd.
@@ -79,9 +85,7 @@ function forbiddenSkips(file: JsonReport['testResults'][number]): Failure[] {
   const path = relative('.', file.name)
   // After a failure, the rest of a file may be skipped.
   if (file.status === 'failed' || allowedSkips.includes(path)) return []
-  return file.assertionResults
-    .filter((test) => test.status !== 'passed')
-    .map((test) => ({ name: `${path} > ${test.fullName}`, message: 'was skipped: is a tool missing?' }))
+  return skippedIn(file).map((name) => ({ name, message: 'was skipped: is a tool missing?' }))
 }
 
 /** Formats a failure as the test name and the first lines of its error. */

@@ -3,43 +3,67 @@ import { once } from 'node:events'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { comparisons } from './differential/comparisons.js'
 import { labDown } from './lab/lab.js'
-import { labDir } from './lab/paths.js'
 import { missingRequirements } from './lab/requirements.js'
-import { comparisonProjects, scenarioProjects } from './projects.js'
+import { realLabDir, registry } from './real/registry.js'
 import { describeFailure, describeSlowest, type Results, readResults } from './results.js'
 
 /**
- * `tsx test/run.ts PROJECT… [-- ARGUMENT…]` runs projects of vitest.config.ts in sequence; `A+B` runs two in parallel. Run `processes`
- * alone: a lab can stall its programs for seconds, and its swap test changes the machine. Lab projects that cannot
- * run here are skipped with a reason. With TSPLAY_NO_SKIPS=1, skipped tests fail. The last line is `N passed, N failed, N skipped`.
+ * `tsx test/run.ts TIER [ARGUMENT…]` runs the tests of a tier; CONTRIBUTING.md describes them. With TSPLAY_NO_SKIPS=1,
+ * skipped tests fail. The last line is `N passed, N failed, N skipped`.
  */
 
-const argv = process.argv.slice(2)
-const stages = argv.includes('--') ? argv.slice(0, argv.indexOf('--')) : argv
-const testArguments = argv.slice(stages.length + 1)
-const isLong = (project: string): boolean => project in scenarioProjects || project in comparisonProjects
-const needsLab = (project: string): boolean => ['smoke', 'lab', 'nightly'].includes(project)
+/** One run of a project of vitest.config.ts. */
+interface Stage {
+  readonly project: string
+  /** Parts of the paths of the files to run. Default: all. */
+  readonly files?: readonly string[]
+  /** Set for a file that reads arguments, and may run for hours. */
+  readonly arguments?: readonly string[]
+}
 
 const forbidsSkips = process.env.TSPLAY_NO_SKIPS === '1'
 
-async function runProject(project: string): Promise<Results> {
+function compareStages([name = '', ...rest]: readonly string[]): Stage[] {
+  const isNamed = Object.hasOwn(comparisons, name)
+  return (isNamed ? [name] : ['projects', 'keywords', 'templates']).map((each) => ({
+    project: 'compare',
+    files: [comparisons[each]!],
+    arguments: isNamed ? rest : [name, ...rest].filter(Boolean),
+  }))
+}
+
+/** The stages run in turn: a lab can stall the programs of `processes` for seconds, whose swap test changes the machine. */
+function stagesOf(tier: string | undefined, words: readonly string[]): Stage[] {
+  if (tier === 'real') return [{ project: 'real', arguments: words }]
+  if (tier === 'compare') return compareStages(words)
+  const projects = tier === 'lab' ? ['integration', 'lab'] : ['unit', 'processes']
+  return projects.map((project) => ({ project, files: words }))
+}
+
+async function runStage(stage: Stage): Promise<Results> {
   const folder = mkdtempSync(join(tmpdir(), 'tsplay-test-'))
   const report = join(folder, 'report.json')
   try {
     const args = [
       join(import.meta.dirname, '../node_modules/vitest/vitest.mjs'),
       'run',
-      '--project',
-      project,
-      ...(isLong(project) ? ['--reporter=verbose', '--disable-console-intercept'] : ['--reporter=default']),
+      `--project=${stage.project}`,
+      '--passWithNoTests',
+      ...(stage.arguments ? ['--reporter=verbose', '--disable-console-intercept'] : ['--reporter=default']),
       '--reporter=json',
       `--outputFile.json=${report}`,
+      ...(stage.files ?? []),
     ]
     // Extra CA certificates double the start time of Node.js, and no test needs them.
     const { NODE_EXTRA_CA_CERTS: _, ...inherited } = process.env
     // scripts/setup.sh has built the program.
-    const env = { ...inherited, TSPLAY_BUILT: '1', TSPLAY_TEST_ARGUMENTS: JSON.stringify(testArguments) }
+    const env = {
+      ...inherited,
+      TSPLAY_BUILT: '1',
+      TSPLAY_TEST_ARGUMENTS: JSON.stringify(stage.arguments ?? []),
+    }
     const vitest = spawn(process.execPath, args, { stdio: ['ignore', 'inherit', 'inherit'], env })
     const ended = once(vitest, 'exit')
     let isInterrupted = false
@@ -51,8 +75,7 @@ async function runProject(project: string): Promise<Results> {
     const [status] = await ended
     if (isInterrupted) {
       // An interrupted vitest runs no hooks.
-      if (project in scenarioProjects && !testArguments.includes('--keep'))
-        await labDown(`${labDir()}-${project}`)
+      if (stage.project === 'real' && !stage.arguments?.includes('--keep')) await labDown(realLabDir())
       rmSync(folder, { recursive: true, force: true })
       process.exit(130)
     }
@@ -62,35 +85,42 @@ async function runProject(project: string): Promise<Results> {
   }
 }
 
-async function main(): Promise<void> {
-  const usesLab = !stages.every(isLong)
-  const missing = usesLab ? missingRequirements() : []
-  // Build the lab's images while other tests run. A failure is ignored here, because the lab setup reports it later.
-  const moreReleases = stages.some((stage) => /lab|nightly/.test(stage)) ? ['13'] : []
-  if (usesLab && missing.length === 0)
-    spawn('npx', ['tsx', 'test/lab/prepare.ts', ...moreReleases], { stdio: 'ignore' }).unref()
-  const results: Results[] = []
-  for (const stage of stages) {
-    const projects = stage.split('+').filter((project) => missing.length === 0 || !needsLab(project))
-    const start = Date.now()
-    const ofStage = await Promise.all(projects.map(runProject))
-    const seconds = Math.round((Date.now() - start) / 1000)
-    if (!projects.every(isLong))
-      console.log(`\n${stage} took ${seconds} s. The slowest files:\n${describeSlowest(ofStage)}`)
-    results.push(...ofStage)
+function withoutLab(missing: readonly string[]): Results {
+  const test = { name: 'the tests on the hosts of the lab', message: missing.join('\n') }
+  return {
+    passed: 0,
+    skipped: forbidsSkips ? [] : [`${test.name}: ${missing.join('; ')}`],
+    failures: forbidsSkips ? [test] : [],
+    durations: [],
   }
-  if (missing.length > 0) {
-    console.log('\nskipped: the lab tests, which run on real hosts. Missing here:')
-    for (const line of missing) console.log(`  - ${line}`)
-    const failures = forbidsSkips ? [{ name: 'the lab', message: missing.join('\n') }] : []
-    results.push({ passed: 0, skipped: 1 - failures.length, failures, durations: [] })
-  }
-  const sum = (key: 'passed' | 'skipped'): number => results.reduce((total, each) => total + each[key], 0)
-  const failures = results.flatMap((each) => each.failures)
-  // Print the failures last, because logs are often read from the end.
-  if (failures.length > 0) console.log(`\nFailed:\n${failures.map(describeFailure).join('\n')}`)
-  console.log(`\n${sum('passed')} passed, ${failures.length} failed, ${sum('skipped')} skipped`)
-  process.exitCode = failures.length > 0 || sum('passed') === 0 ? 1 : 0
 }
 
-await main()
+async function runTier(stages: readonly Stage[]): Promise<void> {
+  const usesLab = stages.some(({ project }) => project === 'lab')
+  const missing = usesLab ? missingRequirements() : []
+  // Build the lab's images while other tests run. A failure is ignored here, because the lab setup reports it later.
+  if (usesLab && missing.length === 0)
+    spawn('npx', ['tsx', 'test/lab/prepare.ts', '13'], { stdio: 'ignore' }).unref()
+  const results: Results[] = []
+  for (const stage of stages) {
+    const start = Date.now()
+    const result = stage.project === 'lab' && missing.length > 0 ? withoutLab(missing) : await runStage(stage)
+    const seconds = Math.round((Date.now() - start) / 1000)
+    if (!stage.arguments && result.durations.length > 0)
+      console.log(`\n${stage.project} took ${seconds} s. The slowest files:\n${describeSlowest([result])}`)
+    results.push(result)
+  }
+  const passed = results.reduce((total, each) => total + each.passed, 0)
+  const skipped = results.flatMap((each) => each.skipped)
+  const failures = results.flatMap((each) => each.failures)
+  if (skipped.length > 0) console.log(`\nSkipped:\n${skipped.map((name) => `  ${name}`).join('\n')}`)
+  // Print the failures last, because logs are often read from the end.
+  if (failures.length > 0) console.log(`\nFailed:\n${failures.map(describeFailure).join('\n')}`)
+  console.log(`\n${passed} passed, ${failures.length} failed, ${skipped.length} skipped`)
+  process.exitCode = failures.length > 0 || passed === 0 ? 1 : 0
+}
+
+const [tier, ...words] = process.argv.slice(2)
+if (tier === 'real' && words.length === 0)
+  for (const [name, { needs }] of Object.entries(registry)) console.log([name, ...needs].join(' '))
+else await runTier(stagesOf(tier, words))

@@ -23,10 +23,9 @@ jobs:
       matrix:
         include:
           - { name: Checks, command: npm run check && npm run lint:python, minutes: 15 }
-          - { name: Unit and smoke tests, command: npm test, minutes: 25 }
-          - { name: Integration tests, command: npm run test:integration, minutes: 25 }
-          - { name: Lab tests, command: npm run test:lab, minutes: 50 }
-          - { name: A real kubeadm cluster, command: npm run test:kubeadm, minutes: 35 }
+          - { name: Tests without hosts, command: npm test, minutes: 25 }
+          - { name: Lab tests, command: npm run test:lab, minutes: 75 }
+          - { name: A real kubeadm cluster, command: npm run test:real -- kubeadm-daily, minutes: 35 }
     steps:
       - uses: actions/checkout@v4
         with:
@@ -48,8 +47,8 @@ jobs:
       - uses: ./.github/actions/setup
         with:
           k3s: true
-      - name: Run the scenario defaults
-        run: sudo env "PATH=$PATH" CI=true npm run test:real -- --k3s "$TSPLAY_REAL_K3S" defaults
+      - name: Run the scenario k3s-defaults
+        run: sudo env "PATH=$PATH" CI=true TSPLAY_BUILT=1 npm run test:real -- --k3s "$TSPLAY_REAL_K3S" k3s-defaults
 
   oldest:
     name: Build with the oldest supported Node.js
@@ -79,9 +78,4 @@ jobs:
       - uses: actions/setup-node@v4
         with:
           node-version: ${{ matrix.node }}
-      - name: Install micromamba, for the tests with real Kubernetes
-        uses: mamba-org/setup-micromamba@v2
-        with:
-          init-shell: none
       - run: npm test
-      - run: npm run test:integration

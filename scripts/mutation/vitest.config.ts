@@ -2,22 +2,11 @@ import { readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { defineConfig } from 'vitest/config'
 import { unit } from '../../vitest.config.js'
-import { lastingPool } from './pool.js'
 
 const subjects = JSON.parse(readFileSync(resolve(import.meta.dirname, 'subjects.json'), 'utf8'))
 
 export default defineConfig({
   root: resolve(import.meta.dirname, '../..'),
-  plugins: [
-    {
-      name: 'lasting-pool',
-      // Stryker overrides the option `pool`.
-      configureVitest({ project }) {
-        project.config.pool = lastingPool.name
-        project.config.poolRunner = lastingPool
-      },
-    },
-  ],
   // A thread accepts no flags of V8.
   test: { ...unit, execArgv: [], include: subjects[process.env.TSPLAY_SUBJECT!].tests },
 })

@@ -1,13 +1,13 @@
 import { parseArgs } from 'node:util'
 import { afterAll, expect, it } from 'vitest'
-import { testArguments } from '../projects.js'
+import { testArguments } from '../arguments.js'
 import { compare } from './compare.js'
 import { generate } from './generate.js'
 import { startAnsible } from './programs.js'
 import { type Project, toYaml } from './project.js'
 import { shrink } from './shrink.js'
 
-// npm run test:differential -- [--shrink] [--workers] [COUNT] [FIRST_SEED]
+// npm run test:compare -- projects [--shrink] [--workers] [COUNT] [FIRST_SEED]
 const { values, positionals } = parseArgs({
   args: testArguments,
   allowPositionals: true,

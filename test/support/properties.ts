@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 
-/** `npm run test:properties` overrides these defaults. */
+/** test/properties.ts overrides these defaults. */
 const { TSPLAY_PROPERTY_SEED: seed = '1', TSPLAY_PROPERTY_TIMES: times = '1' } = process.env
 
 /** Scales the number of runs of a property. Use it when the default of 100 does not fit. */

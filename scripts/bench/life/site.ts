@@ -5,7 +5,7 @@ import { renderInventory } from '../../../test/lab/inventory.js'
 import { type Lab, type LabHost, labDown, labUp, stateOf } from '../../../test/lab/lab.js'
 import { isolateNetwork } from '../../../test/lab/network.js'
 import { waitFor } from '../../../test/lab/run.js'
-import { removeNameServers } from '../../../test/real/services.js'
+import { removeNameServers } from '../../../test/real/k3s/services.js'
 
 /** The agent that joins and leaves. */
 export const spare = 'agent-3'

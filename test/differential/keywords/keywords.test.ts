@@ -1,10 +1,10 @@
 import { afterAll, expect, it } from 'vitest'
-import { testArguments } from '../../projects.js'
+import { testArguments } from '../../arguments.js'
 import { startAnsible } from '../programs.js'
 import { compareKeyword } from './compare.js'
 import { cells, generate } from './generate.js'
 
-// npm run test:keywords -- [COUNT] [FIRST_SEED]
+// npm run test:compare -- keywords [COUNT] [FIRST_SEED]
 const [count = 3 * cells.length, first = Date.now() % 2 ** 30] = testArguments.map(Number)
 const ansibleRunner = startAnsible()
 afterAll(() => ansibleRunner.close())

@@ -1,11 +1,11 @@
 import { parseArgs } from 'node:util'
 import { expect, it } from 'vitest'
+import { testArguments } from '../../arguments.js'
 import { openLab } from '../../lab/lab.js'
-import { testArguments } from '../../projects.js'
 import { describe } from './report.js'
 import { compareModules } from './twins.js'
 
-// npm run test:modules -- [--module NAME]... [--workers] [COUNT] [FIRST_SEED]
+// npm run test:compare -- modules [--module NAME]... [--workers] [COUNT] [FIRST_SEED]
 const { values, positionals } = parseArgs({
   args: testArguments,
   allowPositionals: true,

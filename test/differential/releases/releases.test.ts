@@ -2,12 +2,12 @@ import { basename, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import { expect, it } from 'vitest'
 import * as current from '../../../runner/index.js'
-import { testArguments } from '../../projects.js'
+import { testArguments } from '../../arguments.js'
 import { toYaml } from '../project.js'
 import { observe, type Release, verdictOf } from './compare.js'
 import { generateOwn } from './generate.js'
 
-// npm run test:releases -- [--count N] [--seed FIRST] [--show] CHECKOUT...   (oldest first)
+// npm run test:compare -- releases [--count N] [--seed FIRST] [--show] CHECKOUT...   (oldest first)
 const { values, positionals: checkouts } = parseArgs({
   args: testArguments,
   allowPositionals: true,

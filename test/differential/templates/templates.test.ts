@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import { testArguments } from '../../projects.js'
+import { testArguments } from '../../arguments.js'
 import { compareTemplates, differs } from './compare.js'
 
-// npm run test:templates -- [COUNT] [FIRST_SEED]
+// npm run test:compare -- templates [COUNT] [FIRST_SEED]
 const [count = 2000, first = Date.now() % 2 ** 30] = testArguments.map(Number)
 
 it(`${count} templates from seed ${first} have the results of Ansible`, () => {

@@ -12,7 +12,7 @@ import { exclusions as moduleExclusions } from '../../differential/modules/exclu
 import { startAnsible } from '../../differential/programs.js'
 import type { Project } from '../../differential/project.js'
 import { compareTemplates, differs } from '../../differential/templates/compare.js'
-import { isNightly } from '../../nightly.js'
+import { isSlow } from '../../slow.js'
 import { hasAnsible } from '../../support/python.js'
 
 const read = (path: string): string => readFileSync(join(import.meta.dirname, '../../..', path), 'utf8')
@@ -30,7 +30,7 @@ describe.skipIf(!hasAnsible)('tsplay agrees with ansible-core', () => {
 
   const seedsWithExclusions = [5, 13, 22]
   it.each(
-    Array.from({ length: isNightly ? 26 : 7 }, (_, index) => index + 2).filter(
+    Array.from({ length: isSlow ? 26 : 7 }, (_, index) => index + 2).filter(
       (seed) => !seedsWithExclusions.includes(seed),
     ),
   )('on the generated project with seed %i', async (seed) => {
@@ -38,7 +38,7 @@ describe.skipIf(!hasAnsible)('tsplay agrees with ansible-core', () => {
     expect(actual.lines, verdict).toEqual(expected.lines)
   })
 
-  it.each(Array.from({ length: isNightly ? 12 : 4 }, (_, index) => 23 * index + 1))(
+  it.each(Array.from({ length: isSlow ? 12 : 4 }, (_, index) => 23 * index + 1))(
     'on the keyword with seed %i',
     async (seed) => {
       const one = generateKeyword(seed)

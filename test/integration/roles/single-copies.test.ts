@@ -2,7 +2,7 @@ import { basename } from 'node:path'
 import { expect, it } from 'vitest'
 import { loadPlan } from '../../../runner/playbook/load.js'
 import { root } from '../../../scripts/roles/sources.js'
-import { isNightly } from '../../nightly.js'
+import { isSlow } from '../../slow.js'
 import { temporaryFolder } from '../../support/playbook.js'
 import { copyFromRelease, hostRoles, lastRelease, rolesOfRelease } from '../../support/releases.js'
 import { filesOfRun } from '../../support/shipped-files.js'
@@ -22,7 +22,7 @@ const sample = ['firewall', 'kube_plan', 'k3s_server', 'kubeadm_node']
 it.each([
   ...hostRoles.map((path) => [basename(path), '2eb7145b']),
   ...['d93b57fd', lastRelease].flatMap((commit) =>
-    (isNightly ? rolesOfRelease(commit) : sample).map((role) => [role, commit]),
+    (isSlow ? rolesOfRelease(commit) : sample).map((role) => [role, commit]),
   ),
 ])('apply loads with a single copy of %s from %s', (role, commit) => {
   const cwd = copyFromRelease(commit, temporaryFolder(), [`roles/${role}`])

@@ -1,7 +1,7 @@
 import { appendFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { isNightly } from '../../nightly.js'
+import { isSlow } from '../../slow.js'
 import { k3sHosts } from '../k3s/hosts.js'
 import { openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
@@ -225,7 +225,7 @@ describe('nodes that left the inventory', () => {
   })
 })
 
-if (isNightly)
+if (isSlow)
   describe('pools and servers', () => {
     const isDown = (name: string) =>
       waitFor(async () => (await kubectl(`get node ${name}`)).includes('NotReady'), 60_000)

@@ -1,7 +1,7 @@
 import { lossCases } from '../../real/losses/table.js'
 import { testLosses } from './losses.js'
 
-// The nightly tests have the whole table.
+// The slow tests have the whole table.
 const names = ['agent-reinstalled', 'first-reinstalled', 'first-replaced', 'two-reinstalled']
 
 testLosses(Object.fromEntries(names.map((name) => [name, lossCases[name]!])))

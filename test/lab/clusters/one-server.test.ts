@@ -1,7 +1,7 @@
 import { readdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { isNightly } from '../../nightly.js'
+import { isSlow } from '../../slow.js'
 import { k3sHosts } from '../k3s/hosts.js'
 import { openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
@@ -75,7 +75,7 @@ const otherCommands = [
   'kubeconfig',
 ]
 
-it.each(['verify', ...(isNightly ? otherCommands : [])])(
+it.each(['verify', ...(isSlow ? otherCommands : [])])(
   '%s evaluates a setting that reads facts of the hardware',
   async (command) => {
     const [playbook, ...words] = command.split(' ')

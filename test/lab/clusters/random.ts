@@ -1,4 +1,4 @@
-import { Cluster } from '../../real/cluster.js'
+import { ExampleCluster } from '../../real/k3s/example.js'
 import type { Subject } from '../../real/shared/random/model.js'
 import { openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
@@ -15,17 +15,17 @@ export async function withCluster(
   name: 'single' | 'ha',
   test: (subject: Subject) => Promise<unknown>,
 ): Promise<void> {
-  const cluster = new Cluster(lab, name, { root, program }, [first, next])
+  const cluster = new ExampleCluster(lab, name, { root, program }, [first, next])
   const resetHosts = () => Promise.all([...cluster.hosts, 'agent-2'].map((host) => lab.fresh(host)))
   const recreate = async () => {
     await resetHosts()
     await cluster.play('cluster')
   }
-  await cluster.configure({ cluster_network_check: false })
+  await cluster.copyExample({ cluster_network_check: false })
   const stop = await cluster.serve()
   try {
     await recreate()
-    await test({ cluster, program, recreate, selectNextRelease: () => cluster.selectRelease(next) })
+    await test({ cluster, recreate, selectNextRelease: () => cluster.selectRelease(next) })
   } finally {
     stop()
     await resetHosts()

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { isNightly } from '../../nightly.js'
+import { isSlow } from '../../slow.js'
 import { openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
 import { sleep } from '../run.js'
@@ -13,11 +13,11 @@ import { seededRandom } from './faults/random.js'
 import { type RunningProcess, start } from './faults/runs.js'
 
 /**
- * The number of runs, each with one fault at a random moment. `npm run test:faults` does 200, the nightly job runs each kind
+ * The number of runs, each with one fault at a random moment. TSPLAY_FAULTS sets it, TSPLAY_SLOW=1 runs each kind
  * once, and CI runs Ctrl-C, a cut connection and SIGKILL. A seed determines the fault and its relative time within the run.
  * Set TSPLAY_FAULT_SEED to repeat specific seeds (`17,21-60`).
  */
-const count = Number(process.env.TSPLAY_FAULTS) || (isNightly ? Object.keys(faults).length : 0)
+const count = Number(process.env.TSPLAY_FAULTS) || (isSlow ? Object.keys(faults).length : 0)
 const seeds = (process.env.TSPLAY_FAULT_SEED ?? (count ? `1-${count}` : '1,5,14'))
   .split(',')
   .flatMap((range) => {

@@ -1,7 +1,6 @@
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
-import { isNightly } from '../../nightly.js'
 import { type K3sHosts, k3sHosts } from '../k3s/hosts.js'
 import { type Lab, openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
@@ -63,10 +62,10 @@ const expectNoChanges = async (playbook: string, ...args: string[]): Promise<voi
   )
   expect(changed, `${playbook}.yaml ${args.join(' ')} once more`).toEqual([])
 }
-/** Runs a playbook. The nightly tests run it again, and expect no changes. */
+/** Runs a playbook twice, and expects no changes from the second run. */
 const expectConverges = async (playbook: string, ...args: string[]): Promise<PlayResult> => {
   const ran = await expectSuccess(playbook, ...args)
-  if (isNightly) await expectNoChanges(playbook, ...args)
+  await expectNoChanges(playbook, ...args)
   return ran
 }
 
@@ -150,11 +149,6 @@ beforeEach((context) => {
   })
 })
 
-/** A step that CI leaves out. The other steps do not depend on it. */
-const nightly = (name: string, step: () => Promise<void>): void => {
-  if (isNightly) it(name, step)
-}
-
 describe.sequential('the life cycle of a cluster', () => {
   it('installs a single server', async () => {
     await expectConverges('cluster')
@@ -169,30 +163,30 @@ describe.sequential('the life cycle of a cluster', () => {
     await expectStatus()
   })
 
-  nightly('scales a pool up to two nodes', async () => {
+  it('scales a pool up to two nodes', async () => {
     desired.workers = ['agent-1', 'agent-2']
     await expectConverges('scale', '-e', 'pool=workers', '-e', 'replicas=2')
     await expectStatus()
   })
 
-  nightly('scales the pool down to one node', async () => {
+  it('scales the pool down to one node', async () => {
     await expectConverges('scale', '-e', 'pool=workers', '-e', 'replicas=1')
     await expectStatus({ 'agent-2': [absent, 'not in the cluster'] })
     desired.workers = ['agent-1']
   })
 
-  nightly('upgrades to the next minor version', async () => {
+  it('upgrades to the next minor version', async () => {
     desired.vars.k3s_version = to
     await expectConverges('upgrade')
     await expectStatus()
   })
 
-  nightly('removes the first server', async () => {
+  it('removes the first server', async () => {
     await expectConverges('remove-node', '-e', 'node=server-1')
     await expectStatus({ 'server-1': [absent, 'not in the cluster'] })
   })
 
-  nightly('adds the first server back', async () => {
+  it('adds the first server back', async () => {
     await expectConverges('scale')
     await expectStatus()
     await expectNoChanges('cluster')
@@ -232,7 +226,7 @@ describe.sequential('the life cycle of a cluster', () => {
     await expectConverges('cluster')
   })
 
-  nightly('rotates the certificates', async () => {
+  it('rotates the certificates', async () => {
     const certificateHashes = () =>
       Promise.all(
         ['server-1', 'agent-1'].map(async (name) => {
@@ -256,7 +250,7 @@ describe.sequential('the life cycle of a cluster', () => {
     await expectStatus()
   })
 
-  nightly('rotates the token', async () => {
+  it('rotates the token', async () => {
     const file = join(lab.dir, 'life-token')
     const token = 'the-token-of-its-second-half'
     writeFileSync(file, `${token}\n`, { mode: 0o600 })

@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, describe, test } from 'vitest'
-import { isNightly } from '../../nightly.js'
+import { isSlow } from '../../slow.js'
 import { type Case, readCases } from '../../support/cases.js'
 import { playCase } from '../../support/play-case.js'
 import type { Debian } from '../image.js'
@@ -27,7 +27,7 @@ interface HostKind {
 /** test/processes/modules/cases.test.ts also runs the cases that do not need root, under the busybox shell. */
 const defaultKind: HostKind = { title: 'Debian 12', shell: 'dash', name: 'server-1', systemd: true }
 
-const nightly: readonly HostKind[] = [
+const slowKinds: readonly HostKind[] = [
   { title: 'busybox alone', shell: 'busybox', name: 'box-1', systemd: false },
   { title: 'Debian 12 with bash as sh', shell: 'bash', name: 'server-2', systemd: true },
   { title: 'systemd with the shell of busybox', shell: 'busybox', name: 'server-3', systemd: true },
@@ -79,7 +79,7 @@ const runsOn = ({ shells, needs }: Case, { shell, systemd }: HostKind) => {
   return (shells?.includes(shell) ?? true) && (needs !== 'systemd' || systemd)
 }
 
-for (const kind of isNightly ? [defaultKind, ...nightly] : [defaultKind])
+for (const kind of isSlow ? [defaultKind, ...slowKinds] : [defaultKind])
   describe(`on ${kind.title}`, () => {
     let benchHost: LabBenchHost
     beforeAll(async () => {

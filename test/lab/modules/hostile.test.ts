@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { isNightly } from '../../nightly.js'
+import { isSlow } from '../../slow.js'
 import { type CaseFixture, expandPlaceholders, runModule } from '../../support/cases.js'
 import { type HostileArguments, hostileArguments, hostileValues } from '../../support/hostile.js'
 import { modules } from '../../support/library.js'
@@ -44,9 +44,9 @@ cat keep/a 'keep/*'; stat -c '%n %a %U %s' keep keep/a 'keep/*'; ls -A keep`
 const setup = `mkdir keep d; printf a >keep/a; printf star >'keep/*'; printf 'a=1\\nb\\n' >f; tar -cf x.tar keep`
 
 // The first value contains both kinds of quotes and both forms of command substitution.
-const values = isNightly ? hostileValues : hostileValues.slice(0, 1)
+const values = isSlow ? hostileValues : hostileValues.slice(0, 1)
 
-describe.each(isNightly ? ['server-1', 'box-1'] : ['server-1'])('on %s', (name) => {
+describe.each(isSlow ? ['server-1', 'box-1'] : ['server-1'])('on %s', (name) => {
   let host: LabModuleHost
   let root: string
   beforeAll(async () => {

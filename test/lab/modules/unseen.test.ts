@@ -121,7 +121,7 @@ const inaccessibleCases: readonly (readonly [module: string, args: object, place
 const exemptModules: Readonly<Record<string, string>> = {
   apk: 'reads a database: test/lab/modules/apk.test.ts breaks it',
   async_status: 'looks at a folder of its user’s own',
-  dnf: 'test/nightly/modules/packages.test.ts breaks the database, and hides a package file',
+  dnf: 'test/slow/modules/packages.test.ts breaks the database, and hides a package file',
   firewalld: 'asks a daemon',
   getent: 'asks getent',
   iptables: 'iptables answers root alone, and any other with a failure',

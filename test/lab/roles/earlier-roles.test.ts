@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { isNightly } from '../../nightly.js'
+import { isSlow } from '../../slow.js'
 import { copyFromRelease, earlierReleases, hostRoles, lastRelease } from '../../support/releases.js'
 import { k3sHosts } from '../k3s/hosts.js'
 import { openLab } from '../lab.js'
@@ -36,7 +36,7 @@ const wholeTree = (commit: string): Copy => [commit, ['playbooks', 'roles']]
 const usedHostRoles = hostRoles.filter((role) => !/api_vip|node_conformance/.test(role))
 
 const copies: readonly Copy[] = [wholeTree(lastRelease), ['2eb7145b', usedHostRoles]]
-const nightlyCopies: readonly Copy[] = [
+const slowCopies: readonly Copy[] = [
   [lastRelease, ['playbooks']],
   wholeTree('21e45395'),
   ['21e45395', ['roles/k3s_service', 'roles/k3s_addons']],
@@ -56,7 +56,7 @@ const nightlyCopies: readonly Copy[] = [
   ['198d1ad6', ['roles/node_prep', 'roles/container_runtime']],
 ]
 
-it.each(isNightly ? [...copies, ...nightlyCopies] : copies)(
+it.each(isSlow ? [...copies, ...slowCopies] : copies)(
   'a project with files copied from commit %s (%j) creates a cluster',
   async (commit, paths) => {
     await freshHosts()
@@ -81,7 +81,6 @@ it.each(isNightly ? [...copies, ...nightlyCopies] : copies)(
       expect(await pids(), 'the current cluster.yaml restarts nothing').toEqual(before)
       return
     }
-    if (!isNightly) return
     expect(Object.values(changes(await run()))).toEqual([0, 0])
     const pid = () => k3sHosts(lab).sh('agent-1', 'systemctl show -P MainPID k3s-agent')
     const before = await pid()

@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { isNightly } from '../../nightly.js'
+import { isSlow } from '../../slow.js'
 import { pem } from '../../unit/roles/adoption/installation.js'
 import { k3sHosts } from '../k3s/hosts.js'
 import { openLab } from '../lab.js'
@@ -129,7 +129,7 @@ describe('with k3s', () => {
 
   const agentPlaybooks = playbooks.filter((name) => !serverPlaybooks.includes(name) && name !== 'replace')
 
-  it.each(isNightly ? agentPlaybooks : ['cluster', 'scale', 'upgrade'])(
+  it.each(isSlow ? agentPlaybooks : ['cluster', 'scale', 'upgrade'])(
     '%s.yaml refuses a foreign or unreadable agent',
     async (playbook) => {
       expectNoChanges(
@@ -178,8 +178,8 @@ describe('with k3s', () => {
     expect(await fingerprints(hosts)).toEqual(before)
   })
 
-  // patch.yaml would download package lists. nightly/roles/operations.test.ts runs it with a local repository.
-  const offlinePlaybooks = isNightly ? playbooks.filter((name) => name !== 'patch') : ['addons', 'apply']
+  // patch.yaml would download package lists. slow/roles/operations.test.ts runs it with a local repository.
+  const offlinePlaybooks = isSlow ? playbooks.filter((name) => name !== 'patch') : ['addons', 'apply']
 
   it.each(offlinePlaybooks)(
     '%s.yaml accepts the hosts of this cluster, and an empty one',

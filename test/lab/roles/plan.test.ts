@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { Summary } from '../../../roles/kube_plan/lib/summary.js'
-import { isNightly } from '../../nightly.js'
-import { leftovers } from '../../real/leftovers.js'
+import { leftovers } from '../../real/k3s/leftovers.js'
+import { isSlow } from '../../slow.js'
 import { k3sHosts } from '../k3s/hosts.js'
 import { openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
@@ -81,7 +81,7 @@ describe('the plan lists exactly the nodes that the run restarts, and hides secr
       'debug: (not set) → true',
     ],
   ]
-  const nightlyRows: Row[] = [
+  const slowRows: Row[] = [
     [
       'after changing a setting for all servers',
       vars,
@@ -113,7 +113,7 @@ describe('the plan lists exactly the nodes that the run restarts, and hides secr
   ]
 
   // The edits accumulate from row to row.
-  it.each(isNightly ? [...nightlyRows, ...rows] : rows)('%s', async (_, target, edit, restarted, line) => {
+  it.each(isSlow ? [...slowRows, ...rows] : rows)('%s', async (_, target, edit, restarted, line) => {
     Object.assign(target, edit)
     const before = await k3sPids()
     const checked = await run('cluster', '--check', '--diff')

@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process'
 import { cpSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
-import { isNightly } from '../../nightly.js'
+import { isSlow } from '../../slow.js'
 import { faultFile, type K3sHosts, k3sHosts } from '../k3s/hosts.js'
 import { type Lab, openLab } from '../lab.js'
 import { type EtcdWatch, watchEtcd } from '../life/etcd.js'
@@ -294,7 +294,7 @@ describe('an upgrade with failures', () => {
   })
 })
 
-if (isNightly)
+if (isSlow)
   describe('an interrupted upgrade', () => {
     /** Sends a signal when the run reaches `task`, and resolves with the exit code. */
     const runInterrupted = (

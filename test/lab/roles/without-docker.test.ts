@@ -4,7 +4,7 @@ import { ourLabDir } from '../ours.js'
 import { watchDisks } from './disks.js'
 import { failures, play } from './play.js'
 
-// `npm run test:machines` runs these playbooks with Docker and the real k3s.
+// The scenarios `docker` and `conformance` run these playbooks with Docker and the real k3s.
 it.each([
   ['docker', 'k3s_version=v1.34.2+k3s1', /Docker does not respond: .*docker: not found/],
   ['conformance', 'conformance_image=localhost/node-test', /the test needs a running Docker, crictl/],

@@ -5,14 +5,14 @@ import { expect, it } from 'vitest'
 import { allTasks } from '../../../runner/playbook/check/index.js'
 import { loadPlan } from '../../../runner/playbook/load.js'
 import { root } from '../../../scripts/roles/sources.js'
-import { isNightly } from '../../nightly.js'
+import { isSlow } from '../../slow.js'
 import { temporaryFolder } from '../../support/playbook.js'
 import { copyFromRelease, lastRelease, rolesOfRelease } from '../../support/releases.js'
 import { filesOfRun, memoize } from '../../support/shipped-files.js'
 
 const copyOf = (paths: readonly string[], commit: string = lastRelease) =>
   copyFromRelease(commit, temporaryFolder(), paths)
-const playbooks = isNightly
+const playbooks = isSlow
   ? readdirSync(`${root}/playbooks`).filter((name) => name.endsWith('.yaml'))
   : ['apply.yaml']
 const runs = playbooks.flatMap((playbook) => [`ha ${playbook}`, `kubeadm ${playbook}`])
@@ -25,7 +25,7 @@ function taskFiles(cwd: string, run: string): string[] {
   return [...new Set(plan.plays.flatMap(allTasks).map(({ span }) => relative(cwd, span.file.path)))]
 }
 
-const copies = [['playbooks'], ...(isNightly ? [['playbooks', 'roles']] : [])]
+const copies = [['playbooks'], ...(isSlow ? [['playbooks', 'roles']] : [])]
 
 it.each(copies.map((paths) => [paths]))(
   'loads a copy of %j',
@@ -68,7 +68,7 @@ function runsOf(role: string): string[] {
   return needed.length > 0 ? needed : ['ha apply.yaml', 'kubeadm apply.yaml']
 }
 
-if (isNightly)
+if (isSlow)
   it.each(rolesOfRelease(lastRelease))(
     'loads a single copy of %s',
     (role) => {

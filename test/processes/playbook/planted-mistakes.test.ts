@@ -1,6 +1,6 @@
 import { rmSync } from 'node:fs'
 import { afterAll, describe, expect, it } from 'vitest'
-import { isNightly } from '../../nightly.js'
+import { isSlow } from '../../slow.js'
 import { copyShipped, type Mistake, runPlanted } from './planted.js'
 
 const tasks = 'roles/k3s_binary/tasks/main.yaml'
@@ -380,7 +380,7 @@ describe('errors injected into the shipped roles and playbooks', () => {
     },
   )
 
-  it.each(isNightly ? ['ha', 'single', 'airgap'] : ['ha'])(
+  it.each(isSlow ? ['ha', 'single', 'airgap'] : ['ha'])(
     'the unmodified playbooks have no errors with inventories/%s.yaml',
     async (inventory) => {
       const entries = shipped.files.list(`${shipped.dir}/playbooks`)!

@@ -1,19 +1,19 @@
 import assert from 'node:assert/strict'
 import { randomBytes } from 'node:crypto'
-import { eventually } from '../canaries.js'
-import type { Cluster } from '../cluster.js'
 import { latestBackup } from '../defaults/backups.js'
+import { eventually } from '../driver/eventually.js'
+import type { ExampleCluster } from '../k3s/example.js'
 import { apply } from '../shared/apply.js'
 import { configMapClient, whileWriting } from './writer.js'
 
 const data = '/var/lib/rancher/k3s'
 const server = `${data}/server`
-const processOf = (cluster: Cluster) => cluster.sh('server-1', 'systemctl show -P MainPID k3s')
-const scheduled = async (cluster: Cluster) =>
+const processOf = (cluster: ExampleCluster) => cluster.sh('server-1', 'systemctl show -P MainPID k3s')
+const scheduled = async (cluster: ExampleCluster) =>
   (await cluster.sh('server-1', `ls ${server}/tsplay`)).match(/scheduled-.*/g) ?? []
 
 async function expectWrites(
-  cluster: Cluster,
+  cluster: ExampleCluster,
   writes: ReadonlyMap<string, number>,
   before: number,
 ): Promise<void> {
@@ -28,18 +28,18 @@ async function expectWrites(
   assert.ok(!found.has([...writes.keys()].at(-1)!), 'the last write is undone')
 }
 
-export async function largeDatabase(cluster: Cluster): Promise<void> {
+export async function largeDatabase(cluster: ExampleCluster): Promise<void> {
   const create = await configMapClient(cluster, 'kube-public')
   for (let count = 0; count < 300; count++)
     await create(`large-${count}`, randomBytes(760_000).toString('base64'))
   assert.ok(Number(await cluster.sh('server-1', `cat ${server}/db/state.db* | wc -c`)) > 300e6)
 }
 
-export async function onlineBackups(cluster: Cluster): Promise<void> {
+export async function onlineBackups(cluster: ExampleCluster): Promise<void> {
   const offer = (program: string) =>
     cluster.sh('server-1', `cd /usr/bin; chmod a-x sqlite3 python3; chmod a+x ${program}`)
   await offer('true')
-  await cluster.refuses(/package sqlite3/, 'backup')
+  await cluster.refuses(['needs-downtime', 'sqlite3'], 'backup')
   const before = await processOf(cluster)
   let began = 0
   const writes = await whileWriting(cluster, async () => {
@@ -57,7 +57,7 @@ export async function onlineBackups(cluster: Cluster): Promise<void> {
   await expectWrites(cluster, writes, began)
 }
 
-export async function scheduledSqlite(cluster: Cluster): Promise<void> {
+export async function scheduledSqlite(cluster: ExampleCluster): Promise<void> {
   const before = await processOf(cluster)
   const writes = await whileWriting(cluster, async () => {
     cluster.set({ cluster_backup_interval: '1m', cluster_backup_retention: 1 })
@@ -78,7 +78,7 @@ export async function scheduledSqlite(cluster: Cluster): Promise<void> {
 }
 
 /** Runs `work` while the database and its backups are on a disk with 150 MiB of free space. */
-async function onSmallDisk(cluster: Cluster, work: () => Promise<void>): Promise<void> {
+async function onSmallDisk(cluster: ExampleCluster, work: () => Promise<void>): Promise<void> {
   const whileStopped = async (script: string) => {
     await cluster.sh('server-1', `set -e; systemctl stop k3s; ${script}; systemctl start k3s`)
     await eventually(() => cluster.kubectl('get --raw /readyz'))
@@ -91,7 +91,7 @@ async function onSmallDisk(cluster: Cluster, work: () => Promise<void>): Promise
   await whileStopped(`rm -r /mnt/k3s/server; cp -a ${server} /mnt/k3s; umount -l ${data} /mnt/k3s`)
 }
 
-export const fullDisk = (cluster: Cluster): Promise<void> =>
+export const fullDisk = (cluster: ExampleCluster): Promise<void> =>
   onSmallDisk(cluster, async () => {
     const sh = (script: string) => cluster.sh('server-1', `cd ${server} && ${script}`)
     const state = async () => ({
@@ -104,7 +104,7 @@ export const fullDisk = (cluster: Cluster): Promise<void> =>
     await whileWriting(cluster, async () => {
       await sh('! systemctl start tsplay-backup')
       assert.match(await cluster.play('status'), /server-1: the last scheduled backup has failed/)
-      await cluster.refuses(/not enough disk space/, 'backup', 'keep=1')
+      await cluster.refuses('disk', 'backup', 'keep=1')
     })
     // The disk may also fill up after the check. Writes can fail at that moment.
     assert.match(
@@ -117,7 +117,7 @@ export const fullDisk = (cluster: Cluster): Promise<void> =>
   })
 
 /** The server moves to etcd, so k3s takes over the schedule. */
-export async function scheduledEtcd(cluster: Cluster): Promise<void> {
+export async function scheduledEtcd(cluster: ExampleCluster): Promise<void> {
   // One request for all of them would exceed the API server's time limit.
   await cluster.kubectl(
     "delete configmap -n kube-public --wait=false --ignore-not-found $(seq -f 'large-%g' 0 299) >/dev/null",

@@ -2,11 +2,11 @@ import { Agent, request } from 'node:https'
 import { setTimeout } from 'node:timers/promises'
 import { parse } from 'yaml'
 import { k3sHosts } from '../../lab/k3s/hosts.js'
-import type { Cluster } from '../cluster.js'
+import type { ExampleCluster } from '../k3s/example.js'
 
 /** Returns a function that creates a ConfigMap. Unlike kubectl, it never retries. */
 export async function configMapClient(
-  cluster: Pick<Cluster, 'lab' | 'sh'>,
+  cluster: Pick<ExampleCluster, 'lab' | 'sh'>,
   namespace: string,
   server = 'server-1',
   timeoutMs = 60_000,
@@ -43,7 +43,7 @@ export async function configMapClient(
 
 /** Creates ConfigMaps while `work` runs. Fails if one request does. Returns when each was acknowledged. */
 export async function whileWriting(
-  cluster: Cluster,
+  cluster: ExampleCluster,
   work: () => Promise<void>,
 ): Promise<Map<string, number>> {
   const create = await configMapClient(cluster, 'default')

@@ -3,8 +3,9 @@ import { execFileSync } from 'node:child_process'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { k3sHosts } from '../../lab/k3s/hosts.js'
-import { busybox, eventually } from '../canaries.js'
-import type { Cluster } from '../cluster.js'
+import { eventually } from '../driver/eventually.js'
+import { busybox } from '../k3s/canaries.js'
+import type { ExampleCluster } from '../k3s/example.js'
 
 export const note = 'must-survive'
 
@@ -44,14 +45,14 @@ spec:
 `
 
 /** Writes a chart that serves the files of a claim through an Ingress. */
-export async function writeChart(cluster: Cluster): Promise<void> {
+export async function writeChart(cluster: ExampleCluster): Promise<void> {
   const dir = join(cluster.dir, 'notes')
   mkdirSync(join(dir, 'templates'), { recursive: true })
   writeFileSync(join(dir, 'Chart.yaml'), 'apiVersion: v2\nname: notes\nversion: 1.0.0\n')
   writeFileSync(join(dir, 'templates/all.yaml'), templates(await busybox(cluster), cluster.topology.agent))
 }
 
-export function setChart(cluster: Cluster, size: string): void {
+export function setChart(cluster: ExampleCluster, size: string): void {
   const chartContent = execFileSync('tar', ['-C', cluster.dir, '-cz', 'notes']).toString('base64')
   cluster.set({
     cluster_charts: [
@@ -70,7 +71,7 @@ spec:
 `
 
 /** Asserts that each node serves the file of the claim, through the Ingress and the IngressRoute. */
-export const expectNote = (cluster: Cluster): Promise<void> =>
+export const expectNote = (cluster: ExampleCluster): Promise<void> =>
   eventually(async () => {
     for (const address of cluster.hosts.map(k3sHosts(cluster.lab).address))
       for (const path of ['ingress', 'route']) {

@@ -1,9 +1,9 @@
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Cluster } from '../cluster.js'
+import type { ExampleCluster } from '../k3s/example.js'
 
 /** Returns the newest backup next to the inventory, and the options that restore it. */
-export function latestBackup({ dir }: Cluster) {
+export function latestBackup({ dir }: ExampleCluster) {
   const lastIn = (...parts: string[]) =>
     readdirSync(join(dir, 'backups', ...parts))
       .sort()

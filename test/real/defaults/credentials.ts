@@ -2,13 +2,13 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { runOrThrow } from '../../lab/run.js'
-import { eventually } from '../canaries.js'
-import type { Cluster } from '../cluster.js'
+import { eventually } from '../driver/eventually.js'
+import type { ExampleCluster } from '../k3s/example.js'
 import { latestBackup } from './backups.js'
 
 const tokenFile = '/var/lib/rancher/k3s/server/token'
 
-export async function backupInGit(cluster: Cluster): Promise<void> {
+export async function backupInGit(cluster: ExampleCluster): Promise<void> {
   const git = (...words: string[]) => runOrThrow('git', ['-C', cluster.dir, ...words])
   await git('init')
   await cluster.play('backup', 'sqlite=stop')
@@ -18,9 +18,9 @@ export async function backupInGit(cluster: Cluster): Promise<void> {
   assert.doesNotMatch(staged, /backups|kubeconfigs/)
 }
 
-export async function emptyToken(cluster: Cluster): Promise<void> {
+export async function emptyToken(cluster: ExampleCluster): Promise<void> {
   await cluster.sh('server-1', `: >${tokenFile}`)
-  const reason = /server\/token on server-1 is empty/
+  const reason = ['token', 'server-1'] as const
   await cluster.refuses(reason, 'apply', '--yes')
   await cluster.refuses(reason, 'backup', 'sqlite=stop')
   await cluster.refuses(reason, 'stop')
@@ -37,7 +37,7 @@ export async function emptyToken(cluster: Cluster): Promise<void> {
 }
 
 /** Follows the advice for an agent that has lost its node password. */
-export async function lostPassword(cluster: Cluster): Promise<void> {
+export async function lostPassword(cluster: ExampleCluster): Promise<void> {
   await cluster.sh('agent-1', 'rm /etc/rancher/node/password && systemctl stop k3s-agent')
   const advice = /kubectl (-n kube-system delete secret NAME[\w.-]+\w)/.exec(
     await cluster.expectFailure('cluster'),

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { k3sHosts } from '../../lab/k3s/hosts.js'
-import { eventually } from '../canaries.js'
-import type { Cluster } from '../cluster.js'
-import { leftovers } from '../leftovers.js'
+import { eventually } from '../driver/eventually.js'
+import type { ExampleCluster } from '../k3s/example.js'
+import { leftovers } from '../k3s/leftovers.js'
 import { apply } from '../shared/apply.js'
 import { expectNote } from './application.js'
 import { latestBackup } from './backups.js'
@@ -11,14 +11,14 @@ import { latestBackup } from './backups.js'
 const [listed, stranger] = ['server-2', 'server-3']
 
 /** Returns the targets, as ADDRESS/PORT, that a host can connect to. */
-async function reached(cluster: Cluster, host: string, targets: readonly string[]): Promise<string[]> {
+async function reached(cluster: ExampleCluster, host: string, targets: readonly string[]): Promise<string[]> {
   const script = `for to in ${targets.join(' ')}; do timeout 4 bash -c ": </dev/tcp/$to" 2>/dev/null && echo "$to" & done; wait`
   const lines = (await cluster.sh(host, script)).split('\n')
   return targets.filter((target) => lines.includes(target))
 }
 
 async function expectIngress(
-  cluster: Cluster,
+  cluster: ExampleCluster,
   addresses: readonly string[],
   state: 'open' | 'restricted',
 ): Promise<void> {
@@ -33,12 +33,12 @@ async function expectIngress(
   assert.deepEqual(await reached(cluster, stranger, targets), state === 'open' ? targets : [])
 }
 
-const moveNodePort = (cluster: Cluster) =>
+const moveNodePort = (cluster: ExampleCluster) =>
   cluster.kubectl(
     `-n kube-system patch service traefik -p '{"spec":{"ports":[{"port":80,"nodePort":30081}]}}'`,
   )
 
-export async function webSources(cluster: Cluster): Promise<void> {
+export async function webSources(cluster: ExampleCluster): Promise<void> {
   const { lab, hosts } = cluster
   const { address } = k3sHosts(lab)
   const addresses = hosts.map(address)
@@ -73,7 +73,7 @@ export async function webSources(cluster: Cluster): Promise<void> {
 }
 
 /** The backup has another node port than the firewall. */
-export async function restoredIngress(cluster: Cluster): Promise<void> {
+export async function restoredIngress(cluster: ExampleCluster): Promise<void> {
   const { address } = k3sHosts(cluster.lab)
   await moveNodePort(cluster)
   cluster.set({ firewall_web_from: [address(listed)], firewall_web_enforce: true })
@@ -84,7 +84,7 @@ export async function restoredIngress(cluster: Cluster): Promise<void> {
 }
 
 /** A new cluster with IPv6 and host-gw: the first run restricts the ingress, and a reset leaves no route. */
-export async function dualStack(cluster: Cluster): Promise<void> {
+export async function dualStack(cluster: ExampleCluster): Promise<void> {
   const { lab, hosts } = cluster
   const { address } = k3sHosts(lab)
   const address6 = (host: string): string => `fd00:1ab::${address(host).split('.')[3]}`
@@ -95,7 +95,7 @@ export async function dualStack(cluster: Cluster): Promise<void> {
       host,
       `ip address replace ${address6(host)}/64 dev host0 nodad && ip route replace default via fd00:1ab::1`,
     )
-  cluster.setGroups({})
+  cluster.placeGroups({})
   cluster.set({
     ...{ cluster_charts: undefined, prune_nodes: undefined, discard_volumes: undefined },
     cluster_node_ip: "<%= ansible_host %>,fd00:1ab::<%= ansible_host.split('.')[3] %>",

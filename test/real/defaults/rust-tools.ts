@@ -2,9 +2,9 @@ import assert from 'node:assert/strict'
 import { join } from 'node:path'
 import type { Lab } from '../../lab/lab.js'
 import { runOrThrow } from '../../lab/run.js'
-import { eventually } from '../canaries.js'
-import type { Cluster } from '../cluster.js'
-import { reset } from '../operations.js'
+import { eventually } from '../driver/eventually.js'
+import type { ExampleCluster } from '../k3s/example.js'
+import { reset } from '../k3s/operations.js'
 
 const password = 'the sudo password'
 
@@ -30,7 +30,7 @@ export async function installRustTools(lab: Lab, hosts: readonly string[]): Prom
   }
 }
 
-export async function createWithRustTools(cluster: Cluster): Promise<void> {
+export async function createWithRustTools(cluster: ExampleCluster): Promise<void> {
   cluster.set({ ansible_become_password: password })
   await cluster.play('cluster')
   assert.match(await cluster.play('cluster'), /^no changes on /m)
@@ -41,7 +41,7 @@ export async function createWithRustTools(cluster: Cluster): Promise<void> {
   )
 }
 
-export async function bundleAndReset(cluster: Cluster): Promise<void> {
+export async function bundleAndReset(cluster: ExampleCluster): Promise<void> {
   const bundle = join(cluster.dir, 'bundle.tar.gz')
   await cluster.play('status', `bundle=${bundle}`)
   const content = await runOrThrow('tar', ['-xzOf', bundle])

@@ -1,15 +1,16 @@
 import assert from 'node:assert/strict'
 import { join } from 'node:path'
 import { runOrThrow } from '../../lab/run.js'
-import { checkRelease, eventually } from '../canaries.js'
-import type { Cluster } from '../cluster.js'
+import { eventually } from '../driver/eventually.js'
+import { checkRelease } from '../k3s/canaries.js'
+import type { ExampleCluster } from '../k3s/example.js'
 import { claim } from '../objects/samples.js'
 import { apply } from '../shared/apply.js'
 import { expectNote, note, route, setChart, writeChart } from './application.js'
 import { latestBackup } from './backups.js'
 
 /** The commands of the README, after `tsplay init`. */
-export async function quickStart(cluster: Cluster): Promise<void> {
+export async function quickStart(cluster: ExampleCluster): Promise<void> {
   await apply(cluster)
   const kubeconfig = join(cluster.dir, 'kubeconfig')
   await cluster.play('kubeconfig', 'use_context=true', `kubeconfig=${kubeconfig}`)
@@ -20,7 +21,7 @@ export async function quickStart(cluster: Cluster): Promise<void> {
   await eventually(() => cluster.play('status', 'strict=true'))
 }
 
-export async function application(cluster: Cluster): Promise<void> {
+export async function application(cluster: ExampleCluster): Promise<void> {
   await writeChart(cluster)
   setChart(cluster, '1Gi')
   await apply(cluster)
@@ -32,7 +33,7 @@ export async function application(cluster: Cluster): Promise<void> {
 }
 
 /** local-path cannot resize a volume. */
-export async function failedChart(cluster: Cluster): Promise<void> {
+export async function failedChart(cluster: ExampleCluster): Promise<void> {
   setChart(cluster, '2Gi')
   assert.match(
     await cluster.expectFailure('apply', '--yes'),
@@ -46,7 +47,7 @@ export async function failedChart(cluster: Cluster): Promise<void> {
 }
 
 /** Also follows the manual on a cluster without a default StorageClass. */
-export async function upgradeInUse(cluster: Cluster): Promise<void> {
+export async function upgradeInUse(cluster: ExampleCluster): Promise<void> {
   const skip = '/var/lib/rancher/k3s/server/manifests/local-storage.yaml.skip'
   await cluster.sh('server-1', `touch ${skip}`)
   await cluster.kubectl(
@@ -60,9 +61,9 @@ export async function upgradeInUse(cluster: Cluster): Promise<void> {
   await cluster.sh('server-1', `rm ${skip}`)
 }
 
-export async function disableComponents(cluster: Cluster): Promise<void> {
+export async function disableComponents(cluster: ExampleCluster): Promise<void> {
   await cluster.play('backup', 'sqlite=stop', `backup_dir=${cluster.dir}/backups`)
-  const loss = /disabling traefik would also delete IngressRoute default\/by-hand\. .*discard[-_]data/
+  const loss = ['data-loss', 'IngressRoute default/by-hand'] as const
   for (const vars of [
     { k3s_disable: ['traefik'] },
     { server_config_yaml: 'disable: runtimes,traefik' },
@@ -78,11 +79,7 @@ export async function disableComponents(cluster: Cluster): Promise<void> {
   const uid = await cluster.kubectl('get deployment/traefik -n kube-system -o jsonpath={.metadata.uid}')
   const owned = claim('owned', '1Mi', { namespace: 'kube-system', ownerReferences: [{ ...owner, uid }] })
   await cluster.kubectl(`create -f - <<END\n${JSON.stringify(owned)}\nEND`)
-  await cluster.refuses(
-    /also delete PersistentVolumeClaim kube-system\/owned/,
-    'cluster',
-    '{"k3s_disable": ["traefik"]}',
-  )
+  await cluster.refuses(['data-loss', 'kube-system/owned'], 'cluster', '{"k3s_disable": ["traefik"]}')
 
   const others = { k3s_disable: ['coredns', 'servicelb', 'local-storage', 'metrics-server'] }
   const plan = (await cluster.play('apply', '--check', JSON.stringify(others))).split('\nPLAN\n')[1]!
@@ -104,10 +101,10 @@ export async function disableComponents(cluster: Cluster): Promise<void> {
   assert.doesNotMatch(await cluster.play('apply', '--check'), /disabling/)
 }
 
-export async function restoreComponents(cluster: Cluster): Promise<void> {
+export async function restoreComponents(cluster: ExampleCluster): Promise<void> {
   const { options } = latestBackup(cluster)
   cluster.set({ k3s_disable: undefined, server_config_yaml: { 'write-kubeconfig-mode': '0640' } })
-  await cluster.refuses(/disable is traefik, but was \(not set\).*apply.yaml/, 'restore', ...options)
+  await cluster.refuses(['data-loss', 'traefik'], 'restore', ...options)
   await apply(cluster)
   assert.match(
     await cluster.play('restore', ...options),
@@ -118,7 +115,7 @@ export async function restoreComponents(cluster: Cluster): Promise<void> {
 }
 
 /** The consent comes from the inventory. */
-export async function lostVolume(cluster: Cluster): Promise<void> {
+export async function lostVolume(cluster: ExampleCluster): Promise<void> {
   cluster.set({ prune_nodes: true, discard_volumes: true })
   cluster.setAgents([])
   const output = await cluster.play('apply', '--yes')

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { kubeadmReleases } from '../../lab/kubeadm/releases.js'
-import type { Cluster } from './cluster.js'
+import type { Cluster } from '../driver/cluster.js'
 import { listing } from './daily.js'
 import { podNetwork } from './plain.js'
 import { importImages, installContainerd, makeRepository, serve } from './repository.js'
@@ -36,7 +36,7 @@ export async function adopt(cluster: Cluster): Promise<void> {
   const processes = "pgrep -x 'containerd|etcd|kube-apiserver|kube-controller|kube-proxy|httpd'"
   const observed = async () => [await effectiveSettings(cluster), await cluster.onAll(processes)]
   const [before, files] = [await observed(), await cluster.onAll(listing)]
-  await cluster.refuses(/Merge these lines.*dataDir: \/srv\/etcd.*kubeadm_hostname: own-agent-1/, 'cluster')
+  await cluster.refuses(['settings-loss', 'dataDir: /srv/etcd', 'kubeadm_hostname: own-agent-1'], 'cluster')
   await cluster.regenerateInventory()
   await cluster.play('cluster', '--check')
   await cluster.play('backup')

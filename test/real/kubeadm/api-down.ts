@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { readdirSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { eventually } from '../canaries.js'
-import type { Cluster } from './cluster.js'
+import type { Cluster } from '../driver/cluster.js'
+import { eventually } from '../driver/eventually.js'
 
 /** Leaves the only API server as a run with a misspelt flag does. */
 export async function breakApi(cluster: Cluster, flag: string): Promise<void> {

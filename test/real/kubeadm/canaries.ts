@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
-import { eventually } from '../canaries.js'
-import { readCluster } from '../inventory.js'
-import type { Cluster } from './cluster.js'
+import type { Cluster } from '../driver/cluster.js'
+import { eventually } from '../driver/eventually.js'
+import { readCluster } from '../driver/inventory.js'
 
 const nodePort = 30080
 export const secret = 'must-survive'

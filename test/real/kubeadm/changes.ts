@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
-import { join, resolve } from 'node:path'
+import { join } from 'node:path'
 import { combine } from '../../../runner/expression/helpers/data.js'
 import { kubeadmFolder, kubeadmReleases } from '../../lab/kubeadm/releases.js'
 import { stateOf } from '../../lab/lab.js'
 import { sleep } from '../../lab/run.js'
+import type { Cluster } from '../driver/cluster.js'
 import { applyWithoutAgent } from '../shared/absent.js'
 import { apply, createByApply } from '../shared/apply.js'
 import { randomOperations } from '../shared/random/random.js'
 import { createCanaries, requestCanary, secret } from './canaries.js'
-import type { Cluster } from './cluster.js'
 import { create } from './daily.js'
 
 const apiManifest = '/etc/kubernetes/manifests/kube-apiserver.yaml'
@@ -30,8 +30,12 @@ export async function settings(cluster: Cluster): Promise<void> {
     kubeadm_proxy_config: combine(vars.kubeadm_proxy_config, { iptables: { syncPeriod: '41s' } }),
   })
   await cluster.sh(servers.at(-1)!, `echo '# edited' >>${apiManifest}`)
-  await cluster.refuses(/kube-apiserver.yaml was edited/, 'cluster')
-  await cluster.refuses(/cannot change to 10.245/, 'cluster', 'kubeadm_pod_subnet=10.245.0.0/16')
+  await cluster.refuses(['edited-manifest', 'kube-apiserver.yaml'], 'cluster')
+  await cluster.refuses(
+    ['unsupported-change', '10.245.0.0/16'],
+    'cluster',
+    'kubeadm_pod_subnet=10.245.0.0/16',
+  )
   await cluster.play('cluster', 'force=true')
 
   for (const args of await cluster.onAll('pgrep -a -x kube-apiserver', servers))
@@ -104,7 +108,7 @@ export async function certificates(cluster: Cluster): Promise<void> {
       cluster.servers,
     )
   const before = await servedSerials()
-  await cluster.refuses(/apiserver\.crt/, 'certificates', 'min_days=400')
+  await cluster.refuses('certificates', 'certificates', 'min_days=400')
   await cluster.play('certificates', 'rotate=true')
   for (const serial of await servedSerials()) assert.ok(!before.includes(serial))
 }
@@ -182,7 +186,6 @@ export async function random(cluster: Cluster): Promise<void> {
   await deleteBudget()
   await randomOperations({
     cluster,
-    program: resolve(import.meta.dirname, '../../../dist/runner/cli.cjs'),
     selectNextRelease: () => selectNextRelease(cluster),
     async recreate() {
       for (const { name } of cluster.lab.hosts) await cluster.lab.fresh(name)

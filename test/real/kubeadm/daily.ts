@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
-import { eventually } from '../canaries.js'
+import type { Cluster } from '../driver/cluster.js'
+import { eventually } from '../driver/eventually.js'
 import { createCanaries } from './canaries.js'
-import type { Cluster } from './cluster.js'
 import { useDownloads } from './downloads.js'
 
 export const listing = "find /etc /opt /usr/local /var/lib/dpkg -xdev -printf '%p %T@\\n' | sort | sha256sum"
@@ -16,16 +16,6 @@ export async function check(cluster: Cluster): Promise<void> {
 export async function create(cluster: Cluster): Promise<void> {
   assert.match(await cluster.play('cluster'), /kubectl .*--context \S+ get nodes\s*$/)
   await createCanaries(cluster)
-}
-
-/** Checks that cluster.yaml restarts nothing on a cluster that an earlier release has created. */
-export async function kept(cluster: Cluster): Promise<void> {
-  const pids = () =>
-    cluster.onAll('systemctl show -P MainPID kubelet containerd; pidof kube-apiserver etcd || true')
-  const before = await pids()
-  assert.match(await cluster.play('cluster', '--check'), /No node joins, restarts or leaves/)
-  await cluster.play('cluster')
-  assert.deepEqual(await pids(), before)
 }
 
 export async function again(cluster: Cluster): Promise<void> {
@@ -75,7 +65,7 @@ export async function scale(cluster: Cluster): Promise<void> {
   const { servers, agents } = cluster
   await joinByDownloads(cluster)
   await cluster.refuses(
-    /budget/i,
+    ['not-removed', 'agent-2', 'canary'],
     'scale',
     'pool=agent',
     `replicas=${agents.length}`,
@@ -112,8 +102,8 @@ ps -eo comm= | grep -E '^(etcd|kube|coredns|httpd|haproxy|keepalived|containerd-
 exit 0`
 
 export async function reset(cluster: Cluster): Promise<void> {
-  await cluster.refuses(/still a node/, 'reset', 'confirm=yes', `--limit=${cluster.agents[0]}`)
-  await cluster.refuses(/this host has kubeadm/, 'reset', 'confirm=yes', 'distribution=k3s')
+  await cluster.refuses('unsafe-reset', 'reset', 'confirm=yes', `--limit=${cluster.agents[0]}`)
+  await cluster.refuses('other-distribution', 'reset', 'confirm=yes', 'distribution=k3s')
   await cluster.play('reset', 'confirm=yes')
   await eventually(async () => assert.equal((await cluster.onAll(leftovers(cluster))).join(''), ''))
   assert.match(await cluster.play('reset', 'confirm=yes'), /no changes on/)

@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { arch, repository } from '../../lab/kubeadm/images.js'
 import { stateOf } from '../../lab/lab.js'
-import type { Cluster } from './cluster.js'
+import type { Cluster } from '../driver/cluster.js'
 import { registryImage, selfSigned } from './oci.js'
 import { filesOf } from './repository.js'
 

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
-import { eventually } from '../canaries.js'
+import type { Cluster } from '../driver/cluster.js'
+import { eventually } from '../driver/eventually.js'
+import { latestBackup } from '../shared/backups.js'
 import { breakApi } from './api-down.js'
-import { latestBackup } from './backups.js'
-import type { Cluster } from './cluster.js'
 
 const server = 'server-1'
 const manifests = '/etc/kubernetes/manifests'
@@ -19,10 +19,10 @@ export async function bare(cluster: Cluster): Promise<void> {
 }
 
 export async function copiedManifest(cluster: Cluster): Promise<void> {
-  const conflict = /kube-scheduler.yaml and kube-scheduler.yaml.bak define the same static pod/
+  const files = ['kube-scheduler.yaml ', 'kube-scheduler.yaml.bak']
   await cluster.sh(server, `cp ${manifests}/kube-scheduler.yaml ${manifests}/kube-scheduler.yaml.bak`)
-  await cluster.refuses(conflict, 'cluster')
-  await cluster.refuses(conflict, 'status', 'strict=true')
+  await cluster.refuses(['unsupported-change', ...files], 'cluster')
+  await cluster.refuses(['unhealthy', ...files], 'status', 'strict=true')
   await cluster.sh(server, `rm ${manifests}/*.bak`)
 }
 
@@ -45,7 +45,10 @@ export async function deletedProxy(cluster: Cluster): Promise<void> {
 export async function failedProbes(cluster: Cluster): Promise<void> {
   const apiServer = { extraArgs: { 'anonymous-auth': 'false' } }
   const settings = JSON.stringify(withSettings(cluster, 'kubeadm_cluster_config', { apiServer }))
-  await cluster.refuses(/kube-apiserver fails its \w+Probe.*status 401/, 'cluster', settings)
+  assert.match(
+    await cluster.expectFailure('cluster', settings),
+    /kube-apiserver fails its \w+Probe.*status 401/,
+  )
   assert.doesNotMatch(cluster.read(server, `${manifests}/kube-apiserver.yaml`), /anonymous-auth/)
   assert.equal(await cluster.sh(server, 'curl -sk --noproxy 127.0.0.1 https://127.0.0.1:6443/livez'), 'ok')
 }

@@ -3,9 +3,9 @@ import { join } from 'node:path'
 import { arch } from '../../lab/kubeadm/images.js'
 import { etcdTag } from '../../lab/kubeadm/releases.js'
 import { runOrThrow } from '../../lab/run.js'
+import type { Cluster } from '../driver/cluster.js'
 import { tsplayApply } from '../shared/apply.js'
-import { latestBackup } from './backups.js'
-import type { Cluster } from './cluster.js'
+import { latestBackup } from '../shared/backups.js'
 import { check, create, reset } from './daily.js'
 import { serve } from './repository.js'
 
@@ -54,7 +54,7 @@ async function expectMembers(cluster: Cluster, hosts: readonly string[]): Promis
 export async function etcdCreate(cluster: Cluster): Promise<void> {
   await packRelease(cluster)
   setEtcd(cluster, first)
-  await cluster.refuses(/etcd.local .* has no effect/, 'cluster')
+  assert.match(await cluster.expectFailure('cluster'), /etcd.local .* has no effect/)
   cluster.set({
     kubeadm_cluster_config: { ...(cluster.vars.kubeadm_cluster_config as object), etcd: undefined },
   })
@@ -72,8 +72,11 @@ export async function etcdCreate(cluster: Cluster): Promise<void> {
 export async function etcdReplace(cluster: Cluster): Promise<void> {
   await cluster.lab.cut('agent-2')
   assert.match(await cluster.play('status'), /etcd: 2 of 3 members vote[\s\S]*agent-2: unreachable/)
-  await cluster.refuses(/etcd member agent-2 .* does not work/, 'reboot', 'with_etcd=true', '--limit=agent-3')
-  await cluster.refuses(/cannot be planned without agent-2/, 'preflight')
+  assert.match(
+    await cluster.expectFailure('reboot', 'with_etcd=true', '--limit=agent-3'),
+    /etcd member agent-2 .* does not work/,
+  )
+  await cluster.refuses(['needs-host', 'agent-2'], 'preflight')
   const { url, close } = await serve(cluster, folderOf(cluster))
   try {
     setEtcd(cluster, later, { airgap_dir: null, kubeadm_etcd_mirror: url })
@@ -81,7 +84,7 @@ export async function etcdReplace(cluster: Cluster): Promise<void> {
       await cluster.play('cluster', '--check'),
       /1\. remove agent-2 .*\n.*2\. join agent-5 \(etcd\)/,
     )
-    await cluster.refuses(/approved plan lacks \(leave agent-2 /, 'cluster', '{"tsplay_approved":[]}')
+    await cluster.refuses(['stale-plan', 'agent-2'], 'cluster', '{"tsplay_approved":[]}')
     await tsplayApply(cluster, '--yes')
   } finally {
     close()
@@ -109,15 +112,14 @@ export async function etcdRepair(cluster: Cluster): Promise<void> {
   await cluster.play('cluster')
   await cluster.onAll('systemctl stop tsplay-etcd', ['agent-4', 'agent-5'])
   await cluster.play('cluster')
-  await cluster.refuses(
+  assert.match(
+    await cluster.expectFailure('cluster', JSON.stringify({ kubeadm_etcd_args: { wrong: 1 } })),
     /previous settings were restored/,
-    'cluster',
-    JSON.stringify({ kubeadm_etcd_args: { wrong: 1 } }),
   )
   await cluster.play('cluster')
   const ca = '/etc/tsplay-etcd/pki/ca.crt'
   await cluster.sh('agent-4', `mv ${ca} ${ca}.own && cp /etc/tsplay-etcd/pki/member.crt ${ca}`)
-  await cluster.refuses(/agent-4 cannot be read, or lacks the etcd CA/, 'backup', 'defragment=true')
+  await cluster.refuses(['foreign', 'agent-4'], 'backup', 'defragment=true')
   await cluster.sh('agent-4', `mv ${ca}.own ${ca}`)
   await cluster.play('backup', 'defragment=true')
   await expectMembers(cluster, later)
@@ -136,7 +138,10 @@ export async function etcdRenew(cluster: Cluster): Promise<void> {
       ),
     ].map((line) => Date.parse(line.split('=')[1]!))
   const before = await ends()
-  await cluster.refuses(/agent-5 \/etc\/tsplay-etcd\/pki\/member\.crt/, 'certificates', 'min_days=400')
+  assert.match(
+    await cluster.expectFailure('certificates', 'min_days=400'),
+    /agent-5 \/etc\/tsplay-etcd\/pki\/member\.crt/,
+  )
   await cluster.play('certificates', 'rotate=true')
   for (const [at, end] of (await ends()).entries()) assert.ok(end > before[at]!, `certificate ${at}`)
 }
@@ -144,7 +149,7 @@ export async function etcdRenew(cluster: Cluster): Promise<void> {
 /** Loses all etcd hosts. cluster.yaml must not give the nodes an empty etcd, and a restore rebuilds it. */
 export async function etcdLost(cluster: Cluster): Promise<void> {
   await Promise.all(later.map((host) => cluster.lab.fresh(host)))
-  await cluster.refuses(/no etcd host has the data of the cluster/, 'cluster')
+  await cluster.refuses(['etcd', 'restore'], 'cluster')
   await cluster.play('restore', `backup=${latestBackup(cluster)}`, `confirm=${cluster.vars.cluster_context}`)
   await expectMembers(cluster, later)
 }
@@ -161,7 +166,7 @@ export async function etcdServer(cluster: Cluster): Promise<void> {
 }
 
 export async function etcdReset(cluster: Cluster): Promise<void> {
-  await cluster.refuses(/--limit excludes server-1/, 'reset', 'confirm=yes', '--limit=etcd')
+  await cluster.refuses(['limit', 'server-1'], 'reset', 'confirm=yes', '--limit=etcd')
   await reset(cluster)
   const leftovers = `find /etc /opt /run /var/lib -xdev -name '*etcd*' ! -path '/run/systemd/*'; pgrep -x etcd; ufw status | grep 2379; exit 0`
   assert.equal((await cluster.onAll(leftovers, later)).join(''), '')

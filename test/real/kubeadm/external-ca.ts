@@ -4,25 +4,21 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { combine } from '../../../runner/expression/helpers/data.js'
 import { runOrThrow } from '../../lab/run.js'
+import type { Cluster } from '../driver/cluster.js'
 import { makeAuthorities } from '../shared/authorities.js'
-import type { Cluster } from './cluster.js'
 import { create } from './daily.js'
 
 /** Creates a cluster whose CA keys stay on the controller. */
 export async function keyless(cluster: Cluster): Promise<void> {
   cluster.set({ kubeadm_external_ca: true })
-  await cluster.refuses(/set cluster_ca_dir/, 'cluster')
+  await cluster.refuses(['wrong-setting', 'cluster_ca_dir'], 'cluster')
   const root =
     'req -x509 -newkey rsa:2048 -nodes -subj /CN=root -days 4000 -keyout root-ca.key -out root-ca.crt'
   await runOrThrow('openssl', root.split(' '), { cwd: cluster.dir })
   await makeAuthorities(cluster, '.')
   cluster.set({ cluster_ca_dir: 'pki' })
   await create(cluster)
-  await cluster.refuses(
-    /kubeadm_external_ca true, which cannot change/,
-    'cluster',
-    'kubeadm_external_ca=false',
-  )
+  await cluster.refuses(['unsupported-change', 'kubeadm_external_ca'], 'cluster', 'kubeadm_external_ca=false')
 }
 
 /** Searches the files of all hosts for the keys of the CAs, in the encodings of openssl and of kubeadm. */
@@ -77,8 +73,8 @@ export async function keylessRenew(cluster: Cluster): Promise<void> {
       )),
     ].map((line) => Date.parse(line.split('=')[1]!))
   const before = await ends()
-  await cluster.refuses(
-    /were not renewed: .*apiserver\.crt/,
+  await cluster.failsWith(
+    ['rotation', 'apiserver.crt'],
     'certificates',
     'rotate=true',
     'kubeadm_external_ca=false',

@@ -5,11 +5,11 @@ import { hasCgroupV1 } from '../../lab/inventory.js'
 import { k3sHosts } from '../../lab/k3s/hosts.js'
 import { parseK3s } from '../../lab/k3s-releases.js'
 import { waitFor } from '../../lab/run.js'
-import { eventually } from '../canaries.js'
+import type { Cluster } from '../driver/cluster.js'
+import { eventually } from '../driver/eventually.js'
+import { latestBackup } from '../shared/backups.js'
 import { imageOf } from '../shared/in-use.js'
-import { latestBackup } from './backups.js'
 import { createCanaries } from './canaries.js'
-import type { Cluster } from './cluster.js'
 
 /** Creates a cluster, killing the run once during init and once while the second server joins. */
 export async function killed(cluster: Cluster): Promise<void> {
@@ -39,7 +39,7 @@ export async function failover(cluster: Cluster): Promise<void> {
   await cluster.play('scale', `--limit=!${holder}`)
   assert.match(await cluster.kubectl('get node agent-2', other), / Ready /)
   if (cluster.vars.distribution === 'kubeadm')
-    await cluster.refuses(/etcd also needs/, 'reboot', `--limit=${other}`, 'kubeadm_timeout=10')
+    await cluster.refuses(['member-down', holder], 'reboot', `--limit=${other}`, 'kubeadm_timeout=10')
   await lab.boot(holder)
   await eventually(() =>
     cluster.kubectl('get nodes --server=https://127.0.0.1:6443 --tls-server-name=kubernetes', holder),
@@ -51,10 +51,9 @@ export async function failover(cluster: Cluster): Promise<void> {
 export async function replace(cluster: Cluster): Promise<void> {
   const [first] = cluster.servers as [string]
   await cluster.lab.fresh(first)
-  await cluster.refuses(
+  assert.match(
+    await cluster.expectFailure('cluster', `--limit=${first}`),
     /(etcd|the API server) is unreachable|does not respond|no API server is reachable, so no host|without --limit/,
-    'cluster',
-    `--limit=${first}`,
   )
   await cluster.play('cluster')
 }
@@ -98,8 +97,8 @@ export async function backup(cluster: Cluster): Promise<void> {
   const damaged = join(cluster.dir, 'damaged')
   cpSync(latestBackup(cluster), damaged, { recursive: true })
   appendFileSync(join(damaged, 'snapshot'), 'x')
-  await cluster.refuses(/damaged.*snapshot/, 'restore', `backup=${damaged}`)
-  await cluster.refuses(/the cluster works/, 'restore', `backup=${latestBackup(cluster)}`)
+  await cluster.refuses(['unusable-backup', 'snapshot'], 'restore', `backup=${damaged}`)
+  await cluster.refuses('not-confirmed', 'restore', `backup=${latestBackup(cluster)}`)
 }
 
 export async function restore(cluster: Cluster): Promise<void> {

@@ -2,15 +2,16 @@ import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { appendFileSync, copyFileSync, existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
-import { dirname, join, resolve } from 'node:path'
+import { dirname, join } from 'node:path'
 import { stringify } from 'yaml'
 import { writeTsplayImage } from '../../lab/kubeadm/tsplay-image.js'
 import { stateOf } from '../../lab/lab.js'
 import { labFiles } from '../../lab/paths.js'
 import { waitFor } from '../../lab/run.js'
-import type { Cluster } from './cluster.js'
+import type { Cluster } from '../driver/cluster.js'
+import { testedBuild } from '../driver/program.js'
 
-const program = resolve(import.meta.dirname, '../../../dist/runner/cli.cjs')
+const { program } = testedBuild
 
 /** A lab host outside the cluster. It simulates many "light" hosts as user accounts, each with a home directory and a lock. */
 const machine = 'agent-2'

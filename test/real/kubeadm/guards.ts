@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
 import { appendFileSync, cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { latestBackup } from './backups.js'
-import type { Cluster } from './cluster.js'
+import type { Cluster } from '../driver/cluster.js'
+import { latestBackup } from '../shared/backups.js'
 
 /** Returns a copy of the latest backup with another manifest, and matching checksums. */
 function editedBackup(cluster: Cluster, changes: object): string {
@@ -31,10 +31,10 @@ export async function wrongBackups(cluster: Cluster): Promise<void> {
     addresses: ['192.0.2.1'],
   }
   const refused = [
-    [/kubernetes\.tar/, damaged],
-    [/backup of k3s/, editedBackup(cluster, { distribution: 'k3s' })],
-    [/other.cluster/, editedBackup(cluster, { origin })],
-    [/v1\.99/, editedBackup(cluster, { version: 'v1.99.0' })],
+    [['unusable-backup', 'kubernetes.tar'], damaged],
+    [['unusable-backup', 'k3s'], editedBackup(cluster, { distribution: 'k3s' })],
+    ['other-cluster-backup', editedBackup(cluster, { origin })],
+    [['restore-target', 'v1.99.0'], editedBackup(cluster, { version: 'v1.99.0' })],
   ] as const
   for (const [reason, backup] of refused)
     await cluster.refuses(reason, 'restore', `backup=${backup}`, `confirm=${cluster.vars.cluster_context}`)

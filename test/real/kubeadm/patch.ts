@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { sleep } from '../../lab/run.js'
 import { offerUpdates, updatedVersions } from '../../lab/traits/updates.js'
+import type { Cluster } from '../driver/cluster.js'
 import { requestCanary, secret } from './canaries.js'
-import type { Cluster } from './cluster.js'
 import { listing } from './daily.js'
 
 /** Checks that both nodes are drained and updated, that only the agent reboots, and that the Deployment stays available. */

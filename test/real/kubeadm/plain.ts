@@ -5,8 +5,8 @@ import { stringify } from 'yaml'
 import { repository } from '../../lab/kubeadm/images.js'
 import { containerdConfig, kubeadmVariables } from '../../lab/kubeadm/settings.js'
 import { stateOf } from '../../lab/lab.js'
+import type { Cluster } from '../driver/cluster.js'
 import { createCanaries } from './canaries.js'
-import type { Cluster } from './cluster.js'
 import { importImages, installContainerd, makeRepository, rootOf } from './repository.js'
 
 const write = (path: string, text: string): string =>

@@ -1,7 +1,7 @@
 import type { Step, Summary } from '../../../roles/kube_plan/lib/summary.js'
 import { k3sHosts } from '../../lab/k3s/hosts.js'
 import type { Lab } from '../../lab/lab.js'
-import { Cluster } from './cluster.js'
+import { Cluster } from '../driver/cluster.js'
 
 const operations = /^(cluster|upgrade|certificates|reboot|patch|scale|remove-node|replace|restore|reset)$/
 const disrupting = [

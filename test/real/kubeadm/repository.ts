@@ -7,7 +7,7 @@ import { arch, sha256Of } from '../../lab/kubeadm/images.js'
 import { kubeadmFolder } from '../../lab/kubeadm/releases.js'
 import { stateOf } from '../../lab/lab.js'
 import { runOrThrow } from '../../lab/run.js'
-import type { Cluster } from './cluster.js'
+import type { Cluster } from '../driver/cluster.js'
 
 /** Returns the directory with the binaries and images of the inventory's release. */
 export async function filesOf({ vars }: Cluster): Promise<string> {

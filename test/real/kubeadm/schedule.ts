@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
-import { eventually } from '../canaries.js'
-import type { Cluster } from './cluster.js'
+import type { Cluster } from '../driver/cluster.js'
+import { eventually } from '../driver/eventually.js'
 
 const directory = '/var/backups/kubeadm'
 
@@ -13,7 +13,7 @@ export async function schedule(cluster: Cluster): Promise<void> {
     server,
     `mkdir -p ${directory}/${foreign} && echo {} >${directory}/${foreign}/manifest.json`,
   )
-  await cluster.refuses(/no server has a scheduled backup/, 'restore', 'snapshot=latest')
+  await cluster.refuses('missing-backup', 'restore', 'snapshot=latest')
 
   cluster.set({ kubeadm_backup_schedule: '*:*:0/6', kubeadm_backup_retention: 2 })
   await cluster.play('cluster')
@@ -38,7 +38,7 @@ export async function schedule(cluster: Cluster): Promise<void> {
   assert.ok((await cluster.play('snapshots')).includes(kept[2]!))
 
   await cluster.kubectl('delete secret canary')
-  await cluster.refuses(new RegExp(`They have ${kept[2]}, ${kept[1]}`), 'restore', 'snapshot=yesterday')
+  await cluster.refuses(['missing-backup', `${kept[2]}, ${kept[1]}`], 'restore', 'snapshot=yesterday')
   const output = await cluster.play('restore', 'snapshot=latest', `confirm=${cluster.vars.cluster_context}`)
   assert.ok(output.includes(`the backup ${kept[2]} of`))
   await cluster.kubectl('get secret canary')

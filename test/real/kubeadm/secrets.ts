@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { combine } from '../../../runner/expression/helpers/data.js'
 import { openBundle } from '../../support/bundle.js'
 import { allReports, assertNoMarkers, kubeadmSecrets } from '../../support/planted-secrets.js'
-import type { Cluster } from './cluster.js'
+import type { Cluster } from '../driver/cluster.js'
 
 /** Plants secrets in a running cluster, searches all outputs for them, and removes them again. */
 export async function secrets(cluster: Cluster): Promise<void> {

@@ -4,8 +4,8 @@ import { openBundle } from '../../../runner/app/shard-job/bundle.js'
 import { shardOf } from '../../../runner/engine/shard/split.js'
 import { asWords, hostList } from '../../../runner/host-ranges.js'
 import { runOrThrow, sleep, waitFor } from '../../lab/run.js'
-import { eventually } from '../canaries.js'
-import type { Cluster } from './cluster.js'
+import type { Cluster } from '../driver/cluster.js'
+import { eventually } from '../driver/eventually.js'
 import { Fleet, lightHosts, namespace, type StartedRun } from './fleet.js'
 
 const secrets = {

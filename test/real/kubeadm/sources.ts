@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { copyFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
+import type { Cluster } from '../driver/cluster.js'
 import { createCanaries } from './canaries.js'
-import type { Cluster } from './cluster.js'
 import { leftovers } from './daily.js'
 import { filesOf, importImages, installContainerd, makeRepository, rootOf, serve } from './repository.js'
 
@@ -21,7 +21,7 @@ export async function external(cluster: Cluster): Promise<void> {
   cluster.set({ kubeadm_cluster_config: config })
   await cluster.play('cluster')
   await createCanaries(cluster)
-  await cluster.refuses(/external etcd/, 'backup')
+  await cluster.refuses('unsupported', 'backup')
 }
 
 /** Checks that a reset keeps the external etcd and its data. */

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import * as likenesses from '../../lab/traits/likenesses.js'
-import type { Cluster } from './cluster.js'
+import type { Cluster } from '../driver/cluster.js'
 import { create } from './daily.js'
 
 /** Creates a cluster on Debian hosts that imitate Ubuntu: 22.04 on the server, and 24.04 on the agent. */

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
-import { eventually } from '../canaries.js'
-import { apply, expectNodes, failingCommand, tsplay, tsplayApply } from '../shared/apply.js'
+import type { Cluster } from '../driver/cluster.js'
+import { eventually } from '../driver/eventually.js'
+import { apply, expectNodes, failingCommand, tsplayApply } from '../shared/apply.js'
 import { createWithBlockedPods } from '../shared/unfinished.js'
 import { createCanaries } from './canaries.js'
-import type { Cluster } from './cluster.js'
 
 const failingApply = (cluster: Cluster) => failingCommand(cluster, 'apply', '-e', 'kubeadm_timeout=4')
 
@@ -56,7 +56,7 @@ export async function editedAddons(cluster: Cluster): Promise<void> {
 
   const named = async () =>
     [
-      ...(await tsplay(cluster, ['plan']))
+      ...(await cluster.tsplay(['plan'])).stdout
         .split('PLAN')
         .at(-1)!
         .replace(/\s+/g, ' ')

@@ -1,14 +1,13 @@
 import assert from 'node:assert/strict'
-import { appendFileSync, cpSync, readFileSync, rmSync } from 'node:fs'
+import { cpSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import type { ClusterStatus } from '../../../roles/kube_status/lib/status.js'
 import { type Lab, stateOf } from '../../lab/lab.js'
-import { run } from '../../lab/run.js'
-import { eventually } from '../canaries.js'
-import { Cluster } from '../kubeadm/cluster.js'
-import { removeNameServers } from '../services.js'
+import { Cluster, isKubeadm } from '../driver/cluster.js'
+import { eventually } from '../driver/eventually.js'
+import type { Build } from '../driver/program.js'
+import { removeNameServers } from '../k3s/services.js'
 import { readerPod } from '../shared/absent.js'
-import { isKubeadm } from '../shared/cluster.js'
 import { directoryOf, volumeManifest } from '../shared/in-use.js'
 
 /** This agent has the volume, and survives every event. */
@@ -18,29 +17,10 @@ export const keeper = 'agent-1'
 export class LossyCluster extends Cluster {
   readonly isReal: boolean
 
-  constructor(
-    lab: Lab,
-    private readonly program: string,
-  ) {
-    super(lab)
+  constructor(lab: Lab, build?: Build) {
+    super(lab, build)
     const { k3s, kubeadm } = stateOf(lab.dir)
     this.isReal = Boolean(k3s ?? kubeadm)
-  }
-
-  /** Runs a command of tsplay next to the inventory. */
-  async tsplay(words: readonly string[], expected: readonly number[] = [0], cwd = this.dir) {
-    const { code, stdout, stderr } = await run(
-      process.execPath,
-      [this.program, ...words, '-i', 'inventory.yaml'],
-      { cwd, timeoutMs: this.isReal ? 900_000 : 200_000 },
-    )
-    const output = stdout + stderr
-    appendFileSync(
-      join(this.dir, 'playbooks.log'),
-      `$ ${words.join(' ')}\n${output}exit code ${code} at ${new Date().toISOString()}\n`,
-    )
-    assert.ok(expected.includes(code ?? -1), `${words.join(' ')} ended with ${code}:\n${output.slice(-3000)}`)
-    return { code, output }
   }
 
   /** Copies the inventory and the backups to another directory, and returns that. */
@@ -52,19 +32,8 @@ export class LossyCluster extends Cluster {
   }
 
   async status(): Promise<ClusterStatus> {
-    await this.tsplay(['status', '--status-file', 'status.json'], [0, 4])
+    await this.tsplay(['status', '--status-file', 'status.json'], { exitCodes: [0, 4] })
     return JSON.parse(readFileSync(join(this.dir, 'status.json'), 'utf8'))
-  }
-
-  ask(words: string, server = this.servers[0]!): Promise<string> {
-    return this.sh(
-      server,
-      `${isKubeadm(this) ? 'kubectl --kubeconfig=/etc/kubernetes/admin.conf' : 'k3s kubectl'} ${words}`,
-    )
-  }
-
-  addressOf(host: string): string {
-    return this.lab.hosts.find(({ name }) => name === host)!.address
   }
 
   async cut(hosts: readonly string[]): Promise<void> {
@@ -116,22 +85,22 @@ export class LossyCluster extends Cluster {
     await this.reinstall(this.hosts)
     await this.tsplay(['apply', '--yes'])
     await this.sh(keeper, `mkdir -p ${directoryOf(this)} && echo paid >${directoryOf(this)}/invoice`)
-    await this.ask(`apply -f - <<'END'\n${volumeManifest(this, keeper)}\nEND`)
+    await this.kubectl(`apply -f - <<'END'\n${volumeManifest(this, keeper)}\nEND`)
     const secret = {
       apiVersion: 'v1',
       kind: 'Secret',
       metadata: { name: 'canary' },
       data: { word: btoa('kept') },
     }
-    await this.ask(`apply -f - <<'END'\n${JSON.stringify(secret)}\nEND`)
+    await this.kubectl(`apply -f - <<'END'\n${JSON.stringify(secret)}\nEND`)
   }
 
   /** Asserts that the nodes are those of the inventory, that all servers have the Secret, and that the volume has its file. */
   async expectData(): Promise<void> {
-    const nodes = await this.ask("get nodes -o 'jsonpath={.items[*].metadata.name}'")
+    const nodes = await this.kubectl("get nodes -o 'jsonpath={.items[*].metadata.name}'")
     assert.deepEqual(nodes.split(' ').sort(), this.hosts.sort())
     for (const server of this.servers)
-      assert.equal(await this.ask('get secret canary -o jsonpath={.data.word}', server), btoa('kept'))
+      assert.equal(await this.kubectl('get secret canary -o jsonpath={.data.word}', server), btoa('kept'))
     assert.equal(
       this.isReal ? await this.readInPod() : await this.sh(keeper, `cat ${directoryOf(this)}/invoice`),
       'paid',
@@ -141,9 +110,11 @@ export class LossyCluster extends Cluster {
   private async readInPod(): Promise<string> {
     const image =
       this.vars.cluster_verify_image ?? (await this.sh(keeper, "k3s ctr images ls -q | grep -m 1 'busybox:'"))
-    await this.ask(`apply -f - <<'END'\n${readerPod(String(image))}\nEND`)
-    const text = await eventually(async () => (await this.ask('logs reader')) || assert.fail('no output yet'))
-    await this.ask('delete pod reader --force')
+    await this.kubectl(`apply -f - <<'END'\n${readerPod(String(image))}\nEND`)
+    const text = await eventually(
+      async () => (await this.kubectl('logs reader')) || assert.fail('no output yet'),
+    )
+    await this.kubectl('delete pod reader --force')
     return text
   }
 }

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import type { Diagnosis, Step } from '../../../roles/kube_status/lib/diagnosis/types.js'
 import { sleep } from '../../lab/run.js'
-import { eventually } from '../canaries.js'
+import { eventually } from '../driver/eventually.js'
 import type { LossyCluster } from './cluster.js'
 
 /** Waits until the first diagnosis has this cause. */
@@ -31,8 +31,8 @@ async function runCommand(
   if (command !== 'restore')
     return void (await cluster.tsplay([command === 'cluster' ? 'apply' : command, '--yes', ...variables]))
   const clone = cluster.clone()
-  await cluster.tsplay([command, '--check', ...variables], [0], clone)
-  await cluster.tsplay([command, ...variables], [0], clone)
+  await cluster.tsplay([command, '--check', ...variables], { cwd: clone })
+  await cluster.tsplay([command, ...variables], { cwd: clone })
 }
 
 /** Follows the steps of a diagnosis about these hosts. Returns the commands that it has run. */
@@ -83,7 +83,9 @@ export async function recover(cluster: LossyCluster, earlier: readonly string[] 
   }
   // The last lines of a restore and of a removal advise apply. After apply, nothing may be left.
   const hasApplied = commands.some((command) => ['apply', 'cluster'].includes(command))
-  const { code } = await cluster.tsplay(['plan', '--fail-on-change'], hasApplied ? [0] : [0, 3])
+  const { code } = await cluster.tsplay(['plan', '--fail-on-change'], {
+    exitCodes: hasApplied ? [0] : [0, 3],
+  })
   if (code !== 0) {
     await cluster.tsplay(['apply', '--yes'])
     commands.push('cluster')

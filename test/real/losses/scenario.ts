@@ -1,14 +1,12 @@
-import { resolve } from 'node:path'
 import { stateOf } from '../../lab/lab.js'
 import { isolateNetwork } from '../../lab/network.js'
-import { buildIn } from '../cluster.js'
-import { options, type Scenario } from '../scenario.js'
+import { options } from '../driver/options.js'
+import type { Scenario } from '../driver/scenario.js'
 import { LossyCluster } from './cluster.js'
+import { interruptedRestore } from './interrupted.js'
 import { recover } from './remedies.js'
 import { lossCases } from './table.js'
 import { refusesSecondCluster, whileClientWrites, withoutEachServer } from './without-server.js'
-
-export const { program } = buildIn(resolve(options.tsplay ?? resolve(import.meta.dirname, '../../..')))
 
 const steps: Scenario<LossyCluster>['steps'] = {
   create: (cluster) => cluster.create(['server-1', 'server-2', 'server-3'], ['agent-1', 'agent-2']),
@@ -19,12 +17,12 @@ const steps: Scenario<LossyCluster>['steps'] = {
   },
   withoutEachServer,
   refusesSecondCluster,
+  interruptedRestore,
   recover: async (cluster) => void (await recover(cluster)),
 }
 
-const shared = { open: (lab: LossyCluster['lab']) => new LossyCluster(lab, program), steps }
+const shared = { open: (lab: LossyCluster['lab']) => new LossyCluster(lab), steps }
 
-/** Without `--k3s`, it runs on the stand-in. */
 export const k3sLosses: Scenario<LossyCluster> = {
   ...shared,
   lab: { nodes: 9, servers: 6, k3s: options.k3s },
@@ -41,5 +39,5 @@ export const k3sLosses: Scenario<LossyCluster> = {
 export const kubeadmLosses: Scenario<LossyCluster> = {
   ...shared,
   lab: { nodes: 8, servers: 6, kubeadm: true, k3s: '' },
-  order: ['create', 'agent-reinstalled', 'first-reinstalled', 'refusesSecondCluster', 'all-replaced'],
+  order: ['create', 'agent-reinstalled', 'first-reinstalled', 'refusesSecondCluster', 'interruptedRestore'],
 }

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict'
+import { resolve } from 'node:path'
 import { sleep } from '../../lab/run.js'
 import { configMapClient } from '../backups/writer.js'
 import { keeper, type LossyCluster } from './cluster.js'
@@ -16,7 +17,7 @@ export async function withoutEachServer(cluster: LossyCluster): Promise<void> {
       const { output } = await cluster.tsplay(['kubeconfig', '--print'])
       assert.ok(output.includes(`server: https://${cluster.addressOf(cluster.servers[1]!)}:6443`))
       await cluster.tsplay(['backup'])
-      assert.match((await cluster.tsplay(['plan'], [4])).output, /tsplay status/)
+      assert.match((await cluster.tsplay(['plan'], { exitCodes: [4] })).output, /tsplay status/)
     }
     await cluster.boot([server])
     assert.deepEqual(await recover(cluster), [])
@@ -31,14 +32,8 @@ export async function refusesSecondCluster(cluster: LossyCluster): Promise<void>
   await cluster.tsplay(['backup'])
   await cluster.substitute(servers)
   const { backup } = (await cluster.status()).diagnoses[0]!.steps.at(-1)!.run!.options
-  assert.match(
-    (await cluster.tsplay(['apply', '--yes', '--output=jsonl'], [2])).output,
-    /"code":"servers-lost"/,
-  )
-  assert.match(
-    (await cluster.tsplay(['restore', String(backup), '--output=jsonl'], [2])).output,
-    /"code":"former-server"/,
-  )
+  await cluster.refuses('servers-lost', 'apply', '--yes')
+  await cluster.refuses('former-server', 'restore', `backup=${resolve(cluster.dir, String(backup))}`)
   assert.equal(await process(), before)
   await cluster.sh(cluster.servers[0]!, 'test ! -e /etc/rancher && test ! -e /etc/kubernetes')
   cluster.setGroups(servers, agents)

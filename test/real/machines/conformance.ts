@@ -9,8 +9,9 @@ import { arch, repository } from '../../lab/kubeadm/images.js'
 import { kubeadmReleases } from '../../lab/kubeadm/releases.js'
 import { stateOf } from '../../lab/lab.js'
 import { isolateNetwork } from '../../lab/network.js'
-import { eventually } from '../canaries.js'
-import { type Bench, installDocker, program, type Steps } from './bench.js'
+import type { Cluster } from '../driver/cluster.js'
+import { eventually } from '../driver/eventually.js'
+import { installDocker, runWith, type Steps, singleHostArgs } from './hosts.js'
 
 const host = 'server-1'
 const image = 'localhost:5999/node-test:lab'
@@ -79,26 +80,26 @@ ctr -n k8s.io images import pause.tar
 systemctl daemon-reload
 systemctl start kubelet`
 
-const command = (bench: Bench, vars: object) => [
-  ...bench.singleHostArgs(host),
+const command = (cluster: Cluster, vars: object) => [
+  ...singleHostArgs(cluster, host),
   ...['conformance.yaml', '-e', JSON.stringify({ conformance_image: image, ...vars })],
 ]
-const play = (bench: Bench, code: number, vars: object, ...options: string[]) =>
-  bench.tsplay(code, ...command(bench, vars), ...options)
+const play = (cluster: Cluster, code: number, vars: object, ...options: string[]) =>
+  runWith(cluster, code, ...command(cluster, vars), ...options)
 
-const hostState = (bench: Bench) =>
-  bench.sh(
+const hostState = (cluster: Cluster) =>
+  cluster.sh(
     host,
     'docker ps -aq; docker images -q; crictl pods -q; crictl images -q; ls /etc/test-pods /var/lib; systemctl is-active kubelet',
   )
 
 /** Runs the conformance playbook and asserts that the host is unchanged. Returns the output and the image's parameters. */
-async function runConformance(bench: Bench, code: number, vars: object): Promise<string> {
-  const results = join(bench.dir, 'conformance')
+async function runConformance(cluster: Cluster, code: number, vars: object): Promise<string> {
+  const results = join(cluster.dir, 'conformance')
   rmSync(results, { recursive: true, force: true })
-  const before = await hostState(bench)
-  const output = await play(bench, code, vars)
-  assert.equal(await hostState(bench), before)
+  const before = await hostState(cluster)
+  const output = await play(cluster, code, vars)
+  assert.equal(await hostState(cluster), before)
   const saved = join(results, readdirSync(results)[0]!)
   assert.deepEqual(readdirSync(saved, { recursive: true }).toSorted(), [
     'given',
@@ -110,37 +111,37 @@ async function runConformance(bench: Bench, code: number, vars: object): Promise
 }
 
 export const conformance = (k3s: string): Steps => ({
-  async prepare(bench) {
-    const { lab } = bench
+  async prepare(cluster) {
+    const { lab } = cluster
     const state = stateOf(lab.dir)
-    await installDocker(bench, host)
+    await installDocker(cluster, host)
     await isolateNetwork(lab.dir, state)
-    assert.match(await play(bench, 2, {}), /needs crictl, a running service kubelet/)
+    assert.match(await play(cluster, 2, {}), /needs crictl, a running service kubelet/)
     const { folder, versions } = parseK3s(k3s)
-    const work = bench.pathOn(host, '/var/lib/lab')
+    const work = cluster.pathOn(host, '/var/lib/lab')
     cpSync(join(folder!, versions[0]!, 'k3s'), join(work, 'k3s'), { dereference: true })
     for (const file of ['kubelet', 'pause.tar', 'busybox.tar'])
       cpSync(join(state.kubeadm!.folder!, kubeadmReleases[0], arch, file), join(work, file))
     for (const [path, text] of Object.entries(files))
       k3sHosts(lab).write(host, path, `${text}\n`, text.startsWith('#!') ? 0o755 : 0o644)
-    await bench.sh(host, setUp)
-    await eventually(() => bench.sh(host, 'crictl ps | grep own'))
+    await cluster.sh(host, setUp)
+    await eventually(() => cluster.sh(host, 'crictl ps | grep own'))
   },
 
-  async guards(bench) {
-    const before = await hostState(bench)
-    await play(bench, 0, {}, '--check')
-    assert.match(await play(bench, 2, { conformance_focus: '[a' }), /must be a regular expression/)
-    assert.match(await play(bench, 2, { conformance_image: 'localhost:5999/none' }), /localhost:5999/)
-    await bench.sh(host, 'mkdir -p /var/lib/rancher/k3s/agent')
-    assert.match(await play(bench, 2, {}), /this host is in a cluster/)
-    await bench.sh(host, 'rm -r /var/lib/rancher')
-    assert.equal(await hostState(bench), before)
+  async guards(cluster) {
+    const before = await hostState(cluster)
+    await play(cluster, 0, {}, '--check')
+    assert.match(await play(cluster, 2, { conformance_focus: '[a' }), /must be a regular expression/)
+    assert.match(await play(cluster, 2, { conformance_image: 'localhost:5999/none' }), /localhost:5999/)
+    await cluster.sh(host, 'mkdir -p /var/lib/rancher/k3s/agent')
+    assert.match(await play(cluster, 2, {}), /this host is in a cluster/)
+    await cluster.sh(host, 'rm -r /var/lib/rancher')
+    assert.equal(await hostState(cluster), before)
   },
 
-  async passes(bench) {
+  async passes(cluster) {
     assert.match(
-      await runConformance(bench, 0, {}),
+      await runConformance(cluster, 0, {}),
       /2 of 2 tests passed.*no changes on .* given: focus,skip,\n/,
     )
     const vars = {
@@ -149,29 +150,32 @@ export const conformance = (k3s: string): Steps => ({
       conformance_args: '--bearer-token=abcdef',
     }
     assert.equal(
-      (await runConformance(bench, 0, vars)).split('given: ')[1],
+      (await runConformance(cluster, 0, vars)).split('given: ')[1],
       '\\[Node\\] a|$b,,--bearer-token=abcdef\n',
     )
   },
 
-  async fails(bench) {
-    assert.match(await runConformance(bench, 2, { conformance_focus: 'Failing' }), /only 1 of 2 tests passed/)
-    assert.match(await runConformance(bench, 2, { conformance_focus: 'None' }), /no test ran/)
+  async fails(cluster) {
     assert.match(
-      await runConformance(bench, 2, { conformance_focus: 'Slow', conformance_timeout: 15 }),
+      await runConformance(cluster, 2, { conformance_focus: 'Failing' }),
+      /only 1 of 2 tests passed/,
+    )
+    assert.match(await runConformance(cluster, 2, { conformance_focus: 'None' }), /no test ran/)
+    assert.match(
+      await runConformance(cluster, 2, { conformance_focus: 'Slow', conformance_timeout: 15 }),
       /did not end in time/,
     )
   },
 
   /** Checks that the next run cleans up after a killed run. */
-  async killed(bench) {
-    const before = await hostState(bench)
-    const argv = [program, ...command(bench, { conformance_focus: 'Slow' })]
-    const child = spawn(process.execPath, argv, { cwd: bench.dir, stdio: 'ignore' })
+  async killed(cluster) {
+    const before = await hostState(cluster)
+    const argv = [cluster.build.program, ...command(cluster, { conformance_focus: 'Slow' })]
+    const child = spawn(process.execPath, argv, { cwd: cluster.dir, stdio: 'ignore' })
     const ended = once(child, 'close')
-    await eventually(() => bench.sh(host, 'crictl ps | grep left')).finally(() => child.kill('SIGKILL'))
+    await eventually(() => cluster.sh(host, 'crictl ps | grep left')).finally(() => child.kill('SIGKILL'))
     await ended
-    await play(bench, 0, {})
-    assert.equal(await hostState(bench), before)
+    await play(cluster, 0, {})
+    assert.equal(await hostState(cluster), before)
   },
 })

@@ -9,9 +9,10 @@ import { baseLayer } from '../../lab/kubeadm/images.js'
 import { stateOf } from '../../lab/lab.js'
 import { isolateNetwork } from '../../lab/network.js'
 import { labFiles } from '../../lab/paths.js'
-import { eventually } from '../canaries.js'
-import { removeNameServers } from '../services.js'
-import { type Bench, installDocker, type Steps } from './bench.js'
+import type { Cluster } from '../driver/cluster.js'
+import { eventually } from '../driver/eventually.js'
+import { removeNameServers } from '../k3s/services.js'
+import { installDocker, runWith, type Steps, singleHostArgs } from './hosts.js'
 
 const host = 'server-1'
 
@@ -42,27 +43,28 @@ tar -C root -c . | docker import -c 'ENTRYPOINT ["/start"]' -c 'ENV PATH=/usr/lo
   -c 'VOLUME /var/lib/kubelet /var/lib/rancher/k3s /var/lib/cni /var/log' - "localhost:5999/k3s:$tag"
 cd .. && rm -r image`
 
-const settings = (bench: Bench) => ({
-  k3s_version: bench.lab.releases[0],
+const settings = (cluster: Cluster) => ({
+  k3s_version: cluster.lab.releases[0],
   k3s_docker_image: 'localhost:5999/k3s',
   k3s_docker_server_args: '--disable=traefik,servicelb,metrics-server,local-storage',
 })
 
-const play = (bench: Bench, code: number, vars: object, ...options: string[]) =>
-  bench.tsplay(
+const play = (cluster: Cluster, code: number, vars: object, ...options: string[]) =>
+  runWith(
+    cluster,
     code,
-    ...bench.singleHostArgs(host),
+    ...singleHostArgs(cluster, host),
     'docker.yaml',
     '-e',
-    JSON.stringify({ kubeconfig: join(bench.dir, 'kubeconfig'), ...vars }),
+    JSON.stringify({ kubeconfig: join(cluster.dir, 'kubeconfig'), ...vars }),
     ...options,
   )
 
-const kubectl = (bench: Bench, words: string) =>
-  bench.sh(host, `docker exec -i k3s-server-1 kubectl ${words}`)
-const listDockerObjects = (bench: Bench) =>
-  bench.sh(host, 'docker ps -aq; docker volume ls -q; docker network ls -q')
-const kubeconfig = (bench: Bench) => parse(readFileSync(join(bench.dir, 'kubeconfig'), 'utf8'))
+const kubectl = (cluster: Cluster, words: string) =>
+  cluster.sh(host, `docker exec -i k3s-server-1 kubectl ${words}`)
+const listDockerObjects = (cluster: Cluster) =>
+  cluster.sh(host, 'docker ps -aq; docker volume ls -q; docker network ls -q')
+const kubeconfig = (cluster: Cluster) => parse(readFileSync(join(cluster.dir, 'kubeconfig'), 'utf8'))
 
 interface NodeList {
   readonly items: readonly {
@@ -73,16 +75,17 @@ interface NodeList {
 }
 
 /** Asserts that the cluster has exactly these nodes and that all are Ready. Connects from the controller with the kubeconfig. */
-async function checkNodes(bench: Bench, ...names: string[]): Promise<void> {
-  const { clusters, users } = kubeconfig(bench)
-  const [{ cluster }, { user }] = [clusters.at(-1), users.at(-1)]
+async function checkNodes(cluster: Cluster, ...names: string[]): Promise<void> {
+  const { clusters, users } = kubeconfig(cluster)
+  const api = clusters.at(-1).cluster
+  const { user } = users.at(-1)
   const [ca, cert, key] = [
-    cluster['certificate-authority-data'],
+    api['certificate-authority-data'],
     user['client-certificate-data'],
     user['client-key-data'],
   ].map((data: string) => Buffer.from(data, 'base64'))
   const { items } = (await new Promise<unknown>((resolve, reject) =>
-    get(`${cluster.server}/api/v1/nodes`, { ca, cert, key, agent: false }, (response) =>
+    get(`${api.server}/api/v1/nodes`, { ca, cert, key, agent: false }, (response) =>
       resolve(json(response)),
     ).on('error', reject),
   )) as NodeList
@@ -98,133 +101,142 @@ async function checkNodes(bench: Bench, ...names: string[]): Promise<void> {
 const unrelatedCluster = { name: 'other', cluster: { server: 'https://192.0.2.1' } }
 
 export const docker: Steps = {
-  async prepare(bench) {
-    const { lab } = bench
-    await installDocker(bench, host)
+  async prepare(cluster) {
+    const { lab } = cluster
+    await installDocker(cluster, host)
     await isolateNetwork(lab.dir, stateOf(lab.dir))
     removeNameServers(lab, [host])
-    const [release, work] = [lab.releases[0]!, bench.pathOn(host, '/var/lib/image')]
+    const [release, work] = [lab.releases[0]!, cluster.pathOn(host, '/var/lib/image')]
     const folder = join(labFiles(lab.dir).k3s, release)
     for (const file of readdirSync(folder))
       cpSync(join(folder, file), join(work, file), { dereference: true })
-    cpSync((await baseLayer(bench.dir, await systemdImage(console.error, 13))).file, join(work, 'base.tar'))
-    await bench.sh(host, `tag=${release.replace('+', '-')}\n${buildImageScript}`)
-    writeFileSync(join(bench.dir, 'kubeconfig'), JSON.stringify({ clusters: [unrelatedCluster] }))
+    cpSync((await baseLayer(cluster.dir, await systemdImage(console.error, 13))).file, join(work, 'base.tar'))
+    await cluster.sh(host, `tag=${release.replace('+', '-')}\n${buildImageScript}`)
+    writeFileSync(join(cluster.dir, 'kubeconfig'), JSON.stringify({ clusters: [unrelatedCluster] }))
   },
 
   /** Checks that check mode and rejected settings create no Docker objects. */
-  async guards(bench) {
-    const before = await listDockerObjects(bench)
-    assert.match(await play(bench, 0, settings(bench), '--check', '--diff'), /create from \S+ k3s-server-1/)
-    assert.match(await play(bench, 2, {}), /a new cluster needs a version/)
+  async guards(cluster) {
+    const before = await listDockerObjects(cluster)
     assert.match(
-      await play(bench, 2, { ...settings(bench), k3s_docker_name: 'bridge' }),
+      await play(cluster, 0, settings(cluster), '--check', '--diff'),
+      /create from \S+ k3s-server-1/,
+    )
+    assert.match(await play(cluster, 2, {}), /a new cluster needs a version/)
+    assert.match(
+      await play(cluster, 2, { ...settings(cluster), k3s_docker_name: 'bridge' }),
       /tsplay has not made/,
     )
     assert.match(
-      await play(bench, 2, { ...settings(bench), k3s_docker_image: 'localhost:5999/none' }),
+      await play(cluster, 2, { ...settings(cluster), k3s_docker_image: 'localhost:5999/none' }),
       /could not pull/,
     )
     assert.match(
-      await play(bench, 0, { k3s_docker_name: 'bridge', k3s_docker_state: 'absent' }),
+      await play(cluster, 0, { k3s_docker_name: 'bridge', k3s_docker_state: 'absent' }),
       /no changes on/,
     )
-    assert.equal(await listDockerObjects(bench), before)
+    assert.equal(await listDockerObjects(cluster), before)
     assert.match(
-      await play(bench, 2, { ...settings(bench), k3s_docker_server_args: '--nope' }),
+      await play(cluster, 2, { ...settings(cluster), k3s_docker_server_args: '--nope' }),
       /ends again and again/,
     )
-    await play(bench, 0, { k3s_docker_state: 'absent' })
-    assert.equal(await listDockerObjects(bench), before)
+    await play(cluster, 0, { k3s_docker_state: 'absent' })
+    assert.equal(await listDockerObjects(cluster), before)
   },
 
-  async create(bench) {
-    const vars = { ...settings(bench), k3s_docker_agents: 1, k3s_docker_publish: '8080:30080' }
-    await play(bench, 0, vars)
-    await checkNodes(bench, 'server-1', 'agent-1')
-    assert.match(await play(bench, 0, vars), /no changes on/)
-    assert.match(await play(bench, 0, {}), /--context docker-k3s-server-1 .*no changes on/)
+  async create(cluster) {
+    const vars = { ...settings(cluster), k3s_docker_agents: 1, k3s_docker_publish: '8080:30080' }
+    await play(cluster, 0, vars)
+    await checkNodes(cluster, 'server-1', 'agent-1')
+    assert.match(await play(cluster, 0, vars), /no changes on/)
+    assert.match(await play(cluster, 0, {}), /--context docker-k3s-server-1 .*no changes on/)
     assert.match(
-      await play(bench, 2, { k3s_docker_servers: 3 }),
+      await play(cluster, 2, { k3s_docker_servers: 3 }),
       /k3s has servers 1, and only the number of agents/,
     )
-    assert.match(await play(bench, 2, { ...vars, k3s_docker_name: 'second' }), /k3s-server-1 uses port 6443/)
+    assert.match(
+      await play(cluster, 2, { ...vars, k3s_docker_name: 'second' }),
+      /k3s-server-1 uses port 6443/,
+    )
   },
 
   /** Checks that a pod on a new agent is reachable on a published port, and that its disruption budget blocks scaling down. */
-  async resize(bench) {
-    await play(bench, 0, { k3s_docker_agents: 2 })
-    await checkNodes(bench, 'server-1', 'agent-1', 'agent-2')
-    const image = await bench.sh(host, "docker exec k3s-agent-2 ctr images ls -q | grep -m 1 'busybox:'")
+  async resize(cluster) {
+    await play(cluster, 0, { k3s_docker_agents: 2 })
+    await checkNodes(cluster, 'server-1', 'agent-1', 'agent-2')
+    const image = await cluster.sh(host, "docker exec k3s-agent-2 ctr images ls -q | grep -m 1 'busybox:'")
     const serve = "sh -c 'echo hello >/dev/shm/index.html && exec httpd -f -p 80 -h /dev/shm'"
     const podOverrides = '{"spec":{"nodeName":"k3s-agent-2","terminationGracePeriodSeconds":1}}'
     await kubectl(
-      bench,
+      cluster,
       `run web --image=${image} --labels=app=web --overrides='${podOverrides}' --command -- ${serve}`,
     )
-    await kubectl(bench, 'create service nodeport web --tcp=80 --node-port=30080')
-    await kubectl(bench, 'create poddisruptionbudget web --selector=app=web --min-available=1')
+    await kubectl(cluster, 'create service nodeport web --tcp=80 --node-port=30080')
+    await kubectl(cluster, 'create poddisruptionbudget web --selector=app=web --min-available=1')
     await eventually(async () => {
-      const response = await fetch(`http://${bench.address(host)}:8080/`, {
+      const response = await fetch(`http://${cluster.addressOf(host)}:8080/`, {
         signal: AbortSignal.timeout(5000),
       })
       assert.equal(await response.text(), 'hello\n')
     })
     assert.match(
-      await play(bench, 0, { k3s_docker_agents: 0 }, '--check', '--diff'),
+      await play(cluster, 0, { k3s_docker_agents: 0 }, '--check', '--diff'),
       /remove k3s-agent-2, k3s-agent-1/,
     )
-    assert.match(await play(bench, 2, { k3s_docker_agents: 0, k3s_docker_timeout: 8 }), /Budget web/)
-    await checkNodes(bench, 'server-1', 'agent-1', 'agent-2')
-    await kubectl(bench, 'delete poddisruptionbudget web')
-    await play(bench, 0, { k3s_docker_agents: 1 })
-    await checkNodes(bench, 'server-1', 'agent-1')
+    assert.match(await play(cluster, 2, { k3s_docker_agents: 0, k3s_docker_timeout: 8 }), /Budget web/)
+    await checkNodes(cluster, 'server-1', 'agent-1', 'agent-2')
+    await kubectl(cluster, 'delete poddisruptionbudget web')
+    await play(cluster, 0, { k3s_docker_agents: 1 })
+    await checkNodes(cluster, 'server-1', 'agent-1')
   },
 
   /** Checks that a stopped container is restarted, and that a removed one rejoins under the same name. */
-  async repair(bench) {
-    await bench.sh(host, 'docker rm -fv k3s-agent-1 && docker stop k3s-server-1')
-    await play(bench, 0, { k3s_docker_agents: 1 })
-    await checkNodes(bench, 'server-1', 'agent-1')
+  async repair(cluster) {
+    await cluster.sh(host, 'docker rm -fv k3s-agent-1 && docker stop k3s-server-1')
+    await play(cluster, 0, { k3s_docker_agents: 1 })
+    await checkNodes(cluster, 'server-1', 'agent-1')
   },
 
-  async remove(bench) {
-    await play(bench, 0, { k3s_docker_state: 'absent' })
+  async remove(cluster) {
+    await play(cluster, 0, { k3s_docker_state: 'absent' })
     assert.equal(
-      await bench.sh(host, 'docker ps -aq; docker volume ls -q; docker network ls -q -f type=custom'),
+      await cluster.sh(host, 'docker ps -aq; docker volume ls -q; docker network ls -q -f type=custom'),
       '',
     )
-    const { clusters, users, contexts } = kubeconfig(bench)
+    const { clusters, users, contexts } = kubeconfig(cluster)
     assert.deepEqual([clusters, users, contexts], [[unrelatedCluster], [], []])
-    assert.match(await play(bench, 0, { k3s_docker_state: 'absent' }), /no changes on/)
+    assert.match(await play(cluster, 0, { k3s_docker_state: 'absent' }), /no changes on/)
   },
 
   /** Creates a three-server cluster, and checks that it recovers from a Docker restart. */
-  async etcd(bench) {
-    await play(bench, 0, { ...settings(bench), k3s_docker_servers: 3 })
-    await checkNodes(bench, 'server-1', 'server-2', 'server-3')
-    await bench.sh(host, 'systemctl restart docker')
-    await play(bench, 0, {})
-    await eventually(() => checkNodes(bench, 'server-1', 'server-2', 'server-3'))
-    await play(bench, 0, { k3s_docker_state: 'absent' })
+  async etcd(cluster) {
+    await play(cluster, 0, { ...settings(cluster), k3s_docker_servers: 3 })
+    await checkNodes(cluster, 'server-1', 'server-2', 'server-3')
+    await cluster.sh(host, 'systemctl restart docker')
+    await play(cluster, 0, {})
+    await eventually(() => checkNodes(cluster, 'server-1', 'server-2', 'server-3'))
+    await play(cluster, 0, { k3s_docker_state: 'absent' })
   },
 
   /** Runs tsplay on the Docker host itself, as a non-root user. */
-  async local(bench) {
+  async local(cluster) {
     for (const part of ['package.json', 'dist/runner', 'roles', 'playbooks'])
-      cpSync(resolve(import.meta.dirname, '../../..', part), bench.pathOn(host, `/opt/tsplay/${part}`), {
+      cpSync(resolve(import.meta.dirname, '../../..', part), cluster.pathOn(host, `/opt/tsplay/${part}`), {
         recursive: true,
       })
     const tsplay =
       'cd /home/debian && runuser -u debian -- /opt/tsplay-lab/node /opt/tsplay/dist/runner/cli.cjs -i localhost, docker.yaml'
-    await bench.sh(
+    await cluster.sh(
       host,
-      `systemd-run --collect --unit local sh -c "$(cat <<'END'\n${tsplay} -e '${JSON.stringify(settings(bench))}' >/root/log 2>&1\nEND\n)"`,
+      `systemd-run --collect --unit local sh -c "$(cat <<'END'\n${tsplay} -e '${JSON.stringify(settings(cluster))}' >/root/log 2>&1\nEND\n)"`,
     )
-    await eventually(async () => assert.match(await bench.sh(host, 'cat /root/log'), /RECAP/))
-    assert.match(await bench.sh(host, 'cat /root/log'), /failed=0/)
-    assert.match(await bench.sh(host, 'cat /home/debian/.kube/config'), /server: https:\/\/127\.0\.0\.1:6443/)
-    assert.equal(await bench.sh(host, 'docker port k3s-server-1'), '6443/tcp -> 127.0.0.1:6443')
-    await bench.sh(host, `${tsplay} -e k3s_docker_state=absent`)
+    await eventually(async () => assert.match(await cluster.sh(host, 'cat /root/log'), /RECAP/))
+    assert.match(await cluster.sh(host, 'cat /root/log'), /failed=0/)
+    assert.match(
+      await cluster.sh(host, 'cat /home/debian/.kube/config'),
+      /server: https:\/\/127\.0\.0\.1:6443/,
+    )
+    assert.equal(await cluster.sh(host, 'docker port k3s-server-1'), '6443/tcp -> 127.0.0.1:6443')
+    await cluster.sh(host, `${tsplay} -e k3s_docker_state=absent`)
   },
 }

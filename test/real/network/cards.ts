@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict'
 import { rmSync, writeFileSync } from 'node:fs'
-import { join, resolve } from 'node:path'
+import { join } from 'node:path'
 import { parse, stringify } from 'yaml'
 import { hostOf, sshArguments, stateOf } from '../../lab/lab.js'
 import { filterTraffic } from '../../lab/network.js'
 import { labFiles } from '../../lab/paths.js'
 import { runOrThrow } from '../../lab/run.js'
-import type { Cluster } from '../kubeadm/cluster.js'
+import type { Cluster } from '../driver/cluster.js'
 import { addressOf } from './packets.js'
 
 /** A first card as VirtualBox gives it, the same on all hosts. It leads nowhere, so apt keeps the former route. */
@@ -27,15 +27,8 @@ const privateAddress = (cluster: Cluster, host: string) =>
 /** Replaces the inventory with that of `tsplay init`, plus the lab's settings. */
 async function init(cluster: Cluster, server: string, agent: string, vars: object): Promise<void> {
   const { api_vip: _vip, firewall_enable: _enable, firewall_kind: _kind, ...labVars } = cluster.vars
-  const program = resolve(import.meta.dirname, '../../../dist/runner/cli.cjs')
   rmSync(cluster.inventory)
-  await runOrThrow(process.execPath, [
-    program,
-    'init',
-    `--server=${server}`,
-    `--agent=${agent}`,
-    cluster.inventory,
-  ])
+  await cluster.run(['init', `--server=${server}`, `--agent=${agent}`, cluster.inventory])
   const [group] = Object.values<{ vars: object }>(parse(await runOrThrow('cat', [cluster.inventory])))
   writeFileSync(cluster.inventory, stringify({ k3s_cluster: { ...group, vars: { ...labVars, ...vars } } }))
 }

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { stateOf } from '../../lab/lab.js'
 import { filterTraffic } from '../../lab/network.js'
-import { eventually } from '../canaries.js'
-import { latestBackup } from '../kubeadm/backups.js'
-import type { Cluster } from '../kubeadm/cluster.js'
+import type { Cluster } from '../driver/cluster.js'
+import { eventually } from '../driver/eventually.js'
+import { latestBackup } from '../shared/backups.js'
 import { checkPods, createWebServers } from './packets.js'
 
 /** With VXLAN dropped outside the hosts, every run fails until the packets pass again. */
@@ -15,7 +15,7 @@ export async function blocked(cluster: Cluster): Promise<void> {
   const first = await cluster.expectFailure('cluster')
   assert.match(first, /does not respond on port 8472\/udp/)
   assert.match(first, message)
-  await cluster.refuses(message, 'cluster')
+  await cluster.refuses(['pod-network', '8472/udp'], 'cluster')
   assert.match(await cluster.play('status'), /the pod network of agent-1, server-1 has not passed its check/)
   await admit()
   assert.match(await cluster.play('cluster'), /Pods on 2 nodes respond/)

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
-import { eventually } from '../canaries.js'
-import type { Cluster } from '../kubeadm/cluster.js'
+import type { Cluster } from '../driver/cluster.js'
+import { isKubeadm } from '../driver/cluster.js'
+import { eventually } from '../driver/eventually.js'
+import { leftovers as k3sLeftovers } from '../k3s/leftovers.js'
 import { leftovers as kubeadmLeftovers } from '../kubeadm/daily.js'
-import { leftovers as k3sLeftovers } from '../leftovers.js'
-import { isKubeadm } from '../shared/cluster.js'
 import { addressOf, checkPackets, checkPods, createWebServers, outsider } from './packets.js'
 
 interface Firewall {
@@ -26,7 +26,9 @@ const firewalld = {
 const keep = (action: string): string =>
   `sh /etc/nftables.d/tsplay-keep.sh ${action} /var/lib/rancher/k3s/data/current/bin/aux`
 
-export const firewalls: Readonly<Record<string, Firewall | null>> = {
+export const firewalls: Readonly<
+  Record<'none' | 'ufw' | 'firewalld1' | 'firewalld2' | 'nftables', Firewall | null>
+> = {
   none: null,
   ufw: { kind: 'ufw', reload: 'ufw reload', rules: 'ufw status | grep "Status: active" && ufw status' },
   firewalld1: { ...firewalld, flushes: true },

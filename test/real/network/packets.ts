@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
-import { eventually } from '../canaries.js'
-import type { Cluster } from '../kubeadm/cluster.js'
+import type { Cluster } from '../driver/cluster.js'
+import { eventually } from '../driver/eventually.js'
 
 /** The lab host that is not a node. */
 export const outsider = 'agent-2'

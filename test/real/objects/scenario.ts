@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { join, resolve } from 'node:path'
+import { join } from 'node:path'
 import { expect } from 'vitest'
 import { k3sHosts } from '../../lab/k3s/hosts.js'
 import { parseK3s } from '../../lab/k3s-releases.js'
@@ -9,9 +9,11 @@ import { type Lab, stateOf } from '../../lab/lab.js'
 import { isolateNetwork } from '../../lab/network.js'
 import { runOrThrow } from '../../lab/run.js'
 import { kubernetesTools } from '../../support/api-server.js'
-import { labVariables, readCluster } from '../inventory.js'
-import { lacksK3s, options, type Scenario } from '../scenario.js'
-import { removeNameServers } from '../services.js'
+import { labVariables, readCluster } from '../driver/inventory.js'
+import { options } from '../driver/options.js'
+import { testedBuild } from '../driver/program.js'
+import type { Scenario } from '../driver/scenario.js'
+import { removeNameServers } from '../k3s/services.js'
 import { checkCases } from './chart-checks.js'
 import { chartCases, charts } from './charts.js'
 import { encryptedCases, migrateCiphertext } from './encrypted.js'
@@ -113,7 +115,6 @@ export function objectsScenario(isK3s: boolean): Scenario<Site> {
   let close: (() => void) | undefined
   return {
     lab: { nodes: 1, servers: 1, kubeadm: !isK3s, k3s: isK3s ? options.k3s : '' },
-    lacks: isK3s && lacksK3s,
     async prepare(lab) {
       rmSync(join(lab.dir, 'objects'), { recursive: true, force: true })
       if (!isK3s) return
@@ -126,7 +127,7 @@ export function objectsScenario(isK3s: boolean): Scenario<Site> {
       close = repository.close
       return new Site({
         ...{ dir, isK3s, repo: repository.url, command: ['apply', '--yes'] },
-        program: resolve(options.tsplay ?? resolve(import.meta.dirname, '../../..'), 'dist/runner/cli.cjs'),
+        program: testedBuild.program,
         group: { ...group, vars: { ...group.vars, ...(isK3s && labVariables(lab)) } },
         async kubeconfig() {
           const config = await kubectlIn(lab, isK3s, 'config view --raw')

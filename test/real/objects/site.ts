@@ -1,7 +1,6 @@
 import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { expect } from 'vitest'
-import { run } from '../../lab/run.js'
+import { oneLine, runTsplay } from '../driver/program.js'
 
 export interface Place {
   readonly dir: string
@@ -49,16 +48,10 @@ export class Site {
 
   /** Runs tsplay, expects the exit code, and returns the output on one line. */
   async run(code: number, words: readonly string[], cwd = this.place.dir): Promise<string> {
-    const argv = [this.place.program, ...words, '-i', this.inventory, '--output', 'plain']
-    const variables = Object.entries(this.env).map((entry) => entry.join('='))
-    const ran = await run('env', [...variables, process.execPath, ...argv], { cwd, timeoutMs: 1_500_000 })
-    const output = ran.stdout + ran.stderr
-    appendFileSync(
-      join(this.place.dir, 'playbooks.log'),
-      `$ ${words.join(' ')}\n${readFileSync(this.inventory)}\n${output}\n`,
-    )
-    expect(ran.code, output.slice(-3000)).toBe(code)
-    return output.replace(/\s+/g, ' ')
+    const { program, dir: logDir } = this.place
+    const call = { program, cwd, logDir, exitCodes: [code], env: this.env }
+    appendFileSync(join(logDir, 'playbooks.log'), `${readFileSync(this.inventory)}\n`)
+    return oneLine((await runTsplay([...words, '-i', this.inventory, '--output', 'plain'], call)).output)
   }
 
   apply(vars: object, ...words: string[]): Promise<string> {

@@ -1,6 +1,6 @@
 import { expect } from 'vitest'
 import { parseK3s } from '../../lab/k3s-releases.js'
-import { options } from '../scenario.js'
+import { options } from '../driver/options.js'
 import { charts } from './charts.js'
 import { formerProject } from './migration.js'
 import { hook } from './samples.js'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { copyFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { eventually } from '../canaries.js'
+import { eventually } from '../driver/eventually.js'
 import { keeper } from '../losses/cluster.js'
 import { expectRecovery, type Site } from './site.js'
 import { bucket, keys } from './store.js'

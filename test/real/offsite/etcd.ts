@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { copyFileSync, readdirSync, readFileSync, rmSync, truncateSync } from 'node:fs'
 import { join } from 'node:path'
-import { eventually } from '../canaries.js'
+import { eventually } from '../driver/eventually.js'
 import { keeper, type LossyCluster } from '../losses/cluster.js'
 import { expectRecovery, type Site } from './site.js'
 import { bucket, keys } from './store.js'
@@ -48,7 +48,9 @@ async function expectRefusal(
 ) {
   const processes = () => cluster.onAll('systemctl show -P MainPID k3s k3s-agent')
   const before = await processes()
-  const { output } = await cluster.tsplay([...restore(cluster, ...words), '--output=jsonl'], [2])
+  const { output } = await cluster.tsplay([...restore(cluster, ...words), '--output=jsonl'], {
+    exitCodes: [2],
+  })
   assert.match(
     output,
     new RegExp(`"code":"${code}"[^\\n]*${cause.source}|${cause.source}[^\\n]*"code":"${code}"`),
@@ -118,8 +120,8 @@ export const etcdSteps: Record<string, (site: Site) => Promise<void>> = {
     const literals = Object.entries(bucketSettings(site)).map(
       ([key, value]) => `--from-literal=${key}=${value}`,
     )
-    await cluster.ask(`-n kube-system create secret generic s3 ${literals.join(' ')}`)
-    await cluster.ask('delete secret canary')
+    await cluster.kubectl(`-n kube-system create secret generic s3 ${literals.join(' ')}`)
+    await cluster.kubectl('delete secret canary')
     await cluster.tsplay(restore(cluster, whole))
     await cluster.expectData()
     cluster.set(withS3(bucketSettings(site)))

@@ -10,8 +10,8 @@ export interface Site {
 /** Follows the manual in a new clone of the inventory, and checks the Secret and the volume. */
 export async function expectRecovery({ cluster }: Site, source: readonly string[]): Promise<void> {
   const clone = cluster.clone()
-  await cluster.tsplay(['restore', ...source, '--check'], [0], clone)
-  await cluster.tsplay(['restore', ...source], [0], clone)
-  await cluster.tsplay(['apply', '--prune', '--yes'], [0], clone)
+  await cluster.tsplay(['restore', ...source, '--check'], { cwd: clone })
+  await cluster.tsplay(['restore', ...source], { cwd: clone })
+  await cluster.tsplay(['apply', '--prune', '--yes'], { cwd: clone })
   await cluster.expectData()
 }

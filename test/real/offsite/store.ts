@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { ensureImage, hashOf } from '../../lab/image.js'
 import { type Lab, stateOf } from '../../lab/lab.js'
 import { runOrThrow } from '../../lab/run.js'
-import { eventually } from '../canaries.js'
+import { eventually } from '../driver/eventually.js'
 
 export const keys = { id: 'lab-access-key', secret: 'PLANTED-key-of-the-bucket' }
 export const bucket = 'backups'

@@ -2,10 +2,10 @@ import assert from 'node:assert/strict'
 import { copyFileSync, mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { kubernetesTools } from '../../support/api-server.js'
-import { eventually } from '../canaries.js'
+import { type Cluster, isKubeadm } from '../driver/cluster.js'
+import { eventually } from '../driver/eventually.js'
 import { echoFiles } from '../objects/repository.js'
-import { tsplay, tsplayApply } from './apply.js'
-import { type AnyCluster, isKubeadm } from './cluster.js'
+import { tsplayApply } from './apply.js'
 import { createVolume, directoryOf, imageOf } from './in-use.js'
 
 export const readerPod = (image: string): string => `apiVersion: v1
@@ -17,7 +17,7 @@ spec:
   containers: [{ name: main, image: "${image}", command: [cat, /data/invoice], volumeMounts: [{ name: data, mountPath: /data }] }]`
 
 /** Requests a chart next to the inventory, whose ConfigMap has this value. */
-function setChart(cluster: AnyCluster, value: string): void {
+function setChart(cluster: Cluster, value: string): void {
   for (const [name, text] of Object.entries(echoFiles('shop', '1.0.0'))) {
     const path = join(cluster.dir, 'shop', name)
     mkdirSync(dirname(path), { recursive: true })
@@ -30,13 +30,13 @@ function setChart(cluster: AnyCluster, value: string): void {
 }
 
 /** Returns the state and the version of each node. */
-async function nodesOf(cluster: AnyCluster): Promise<Record<string, string>> {
+async function nodesOf(cluster: Cluster): Promise<Record<string, string>> {
   const rows = (await cluster.kubectl('get nodes --no-headers')).split('\n').map((line) => line.split(/ +/))
   return Object.fromEntries(rows.map(([name, state, , , version]) => [name, `${state} ${version}`]))
 }
 
 /** Installs a chart, writes a file into a volume of agent-1, and cuts that host. */
-export async function cutAgent(cluster: AnyCluster): Promise<void> {
+export async function cutAgent(cluster: Cluster): Promise<void> {
   const { root } = cluster.lab.hosts.find(({ name }) => name === 'server-1')!
   if (isKubeadm(cluster))
     copyFileSync(join(kubernetesTools, 'helm3/bin/helm'), join(root, 'usr/local/bin/helm'))
@@ -50,7 +50,7 @@ export async function cutAgent(cluster: AnyCluster): Promise<void> {
 }
 
 /** Adds a node, changes the chart, and upgrades to the release of the inventory. */
-export async function applyWithoutAgent(cluster: AnyCluster, release: string): Promise<void> {
+export async function applyWithoutAgent(cluster: Cluster, release: string): Promise<void> {
   const before = await nodesOf(cluster)
   cluster.setAgents(['agent-1', 'agent-2'])
   setChart(cluster, 'new')
@@ -62,10 +62,10 @@ export async function applyWithoutAgent(cluster: AnyCluster, release: string): P
 }
 
 /** Boots the agent. One apply must give it the release, and open its firewall for the new node. */
-export async function catchUp(cluster: AnyCluster): Promise<void> {
+export async function catchUp(cluster: Cluster): Promise<void> {
   await cluster.lab.boot('agent-1')
   await eventually(async () => assert.match((await nodesOf(cluster))['agent-1']!, /^Ready/))
-  assert.match(await tsplay(cluster, ['status']), /agent-1 lacks the upgrade.*firewall\s+rules/s)
+  assert.match((await cluster.tsplay(['status'])).stdout, /agent-1 lacks the upgrade.*firewall\s+rules/s)
   await tsplayApply(cluster, '--yes')
   assert.equal(new Set(Object.values(await nodesOf(cluster))).size, 1)
   for (const host of ['server-1', 'agent-1', 'agent-2'])

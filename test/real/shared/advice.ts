@@ -2,12 +2,12 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Diagnosis, Step } from '../../../roles/kube_status/lib/diagnosis/types.js'
-import { eventually } from '../canaries.js'
-import type { AnyCluster } from './cluster.js'
+import type { Cluster } from '../driver/cluster.js'
+import { eventually } from '../driver/eventually.js'
 
 /** The part of a cluster that the tests of diagnoses use. The lab tests have it too. */
 export type Patient = Pick<
-  AnyCluster,
+  Cluster,
   'lab' | 'dir' | 'inventory' | 'hosts' | 'vars' | 'set' | 'play' | 'expectFailure' | 'sh' | 'kubectl'
 >
 

@@ -1,50 +1,35 @@
 import assert from 'node:assert/strict'
-import { appendFileSync, copyFileSync, writeFileSync } from 'node:fs'
-import { join, resolve } from 'node:path'
+import { copyFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { stringify } from 'yaml'
-import { run } from '../../lab/run.js'
-import { eventually } from '../canaries.js'
-import { placeHosts, readCluster } from '../inventory.js'
-import { type AnyCluster, isKubeadm } from './cluster.js'
+import { kubernetesTools } from '../../support/api-server.js'
+import { type Cluster, isKubeadm } from '../driver/cluster.js'
+import { eventually } from '../driver/eventually.js'
+import { placeHosts, readCluster } from '../driver/inventory.js'
+import { oneLine } from '../driver/program.js'
 
-const root = resolve(import.meta.dirname, '../../..')
-
-/** Runs a command of a built checkout, asserts its exit code and returns the output. */
-export async function tsplay(
-  cluster: AnyCluster,
-  words: readonly string[],
-  cwd = root,
-  expected = 0,
-): Promise<string> {
-  const argv = ['dist/runner/cli.cjs', ...words, '-i', cluster.inventory, '--output', 'plain']
-  const { code, stdout, stderr } = await run(process.execPath, argv, { cwd, timeoutMs: 1_500_000 })
-  appendFileSync(join(cluster.dir, 'playbooks.log'), `$ ${words.join(' ')}\n${stdout}${stderr}\n`)
-  assert.ok(code === expected, `${words.join(' ')} ended with ${code}:\n${(stdout + stderr).slice(-3000)}`)
-  return stdout
-}
-
-export const tsplayApply = (cluster: AnyCluster, ...options: string[]) =>
-  tsplay(cluster, ['apply', ...options])
+export const tsplayApply = async (cluster: Cluster, ...options: string[]): Promise<string> =>
+  (await cluster.tsplay(['apply', ...options])).stdout
 
 /** Runs a command with `--yes`, asserts that a task fails, and returns the output as one line. */
-export const failingCommand = async (cluster: AnyCluster, ...words: string[]): Promise<string> =>
-  (await tsplay(cluster, [...words, '--yes'], root, 2)).replace(/\s+/g, ' ')
+export const failingCommand = async (cluster: Cluster, ...words: string[]): Promise<string> =>
+  oneLine((await cluster.tsplay([...words, '--yes'], { exitCodes: [2] })).stdout)
 
 /** Applies the inventory, and then again without a terminal, where a question would fail. Returns the first output. */
-export async function apply(cluster: AnyCluster, ...options: string[]): Promise<string> {
+export async function apply(cluster: Cluster, ...options: string[]): Promise<string> {
   const output = await tsplayApply(cluster, '--yes', ...options)
   const again = await tsplayApply(cluster, ...options)
   assert.match(again, /\nNo changes\.\n$/)
   return output
 }
 
-export function setHosts(cluster: AnyCluster, server: string[], agent: string[]): void {
+export function setHosts(cluster: Cluster, server: string[], agent: string[]): void {
   const group = readCluster(cluster.inventory)
   placeHosts(cluster.lab, group, { server, [isKubeadm(cluster) ? 'agent' : 'general']: agent })
   writeFileSync(cluster.inventory, stringify({ k3s_cluster: group }, { version: '1.1' }))
 }
 
-export async function expectNodes(cluster: AnyCluster, ...names: string[]): Promise<void> {
+export async function expectNodes(cluster: Cluster, ...names: string[]): Promise<void> {
   await eventually(async () => {
     const lines = (await cluster.kubectl('get nodes --no-headers')).split('\n')
     const found = lines.map((line) => line.split(/ +/, 2).join(' '))
@@ -55,7 +40,7 @@ export async function expectNodes(cluster: AnyCluster, ...names: string[]): Prom
   })
 }
 
-export const expectWiped = (cluster: AnyCluster, host: string) =>
+export const expectWiped = (cluster: Cluster, host: string) =>
   cluster.sh(
     host,
     '! pgrep -x "kubelet|k3s-server|k3s-agent|etcd" && test ! -e /var/lib/rancher/k3s/agent -a ! -e /etc/kubernetes/kubelet.conf',
@@ -64,7 +49,7 @@ export const expectWiped = (cluster: AnyCluster, host: string) =>
 export const servers = ['server-1', 'server-2', 'server-3']
 
 /** Creates three servers, and adds two agents. */
-export async function createByApply(cluster: AnyCluster): Promise<void> {
+export async function createByApply(cluster: Cluster): Promise<void> {
   setHosts(cluster, servers, [])
   assert.match(await apply(cluster), /create the cluster on server-1/)
   setHosts(cluster, servers, ['agent-1', 'agent-2'])
@@ -73,7 +58,7 @@ export async function createByApply(cluster: AnyCluster): Promise<void> {
 }
 
 /** Changes a setting, a label and a taint, and deletes the last two. Those of others stay. */
-export async function applyMarks(cluster: AnyCluster): Promise<void> {
+export async function applyMarks(cluster: Cluster): Promise<void> {
   const node = async () => JSON.parse(await cluster.kubectl('get node agent-1 -o json'))
   cluster.set({
     cluster_node_labels: { rack: 'r1' },
@@ -98,13 +83,12 @@ const claim =
   'apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: { name: shop }\nspec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Mi } } }'
 
 /** Deletes a chart of kubeadm, or a file of extra_manifests, that has a claim. */
-export async function applyAddons(cluster: AnyCluster): Promise<void> {
+export async function applyAddons(cluster: Cluster): Promise<void> {
   const manifest = `apiVersion: v1\nkind: ConfigMap\nmetadata: { name: shop }\n---\n${claim}\n`
   const found = async () =>
     (await cluster.kubectl('get configmap,pvc -o name')).match(/\/shop$/gm)?.length ?? 0
   if (isKubeadm(cluster)) {
-    const host = cluster.lab.hosts.find(({ name }) => name === 'server-1')!
-    copyFileSync(join(root, '.lab-kubernetes/helm3/bin/helm'), join(host.root, 'usr/local/bin/helm'))
+    copyFileSync(join(kubernetesTools, 'helm3/bin/helm'), cluster.pathOn('server-1', 'usr/local/bin/helm'))
     await cluster.sh(
       'server-1',
       `mkdir -p /srv/shop/templates && cd /srv/shop && echo '{ apiVersion: v2, name: shop, version: 1.0.0 }' >Chart.yaml && echo '${manifest}' >templates/all.yaml`,
@@ -127,7 +111,7 @@ export async function applyAddons(cluster: AnyCluster): Promise<void> {
 }
 
 /** Deletes the line of an agent. */
-export async function applyPrune(cluster: AnyCluster): Promise<void> {
+export async function applyPrune(cluster: Cluster): Promise<void> {
   setHosts(cluster, servers, ['agent-1'])
   assert.match(await tsplayApply(cluster, '--yes'), /no longer in the inventory: agent-2/)
   await expectNodes(cluster, ...servers, 'agent-1', 'agent-2')
@@ -137,7 +121,7 @@ export async function applyPrune(cluster: AnyCluster): Promise<void> {
 }
 
 /** Replaces a working server with the former agent. */
-export async function applyServer(cluster: AnyCluster): Promise<void> {
+export async function applyServer(cluster: Cluster): Promise<void> {
   setHosts(cluster, ['server-1', 'server-2', 'agent-2'], ['agent-1'])
   assert.match(
     await apply(cluster, '--prune'),
@@ -149,7 +133,7 @@ export async function applyServer(cluster: AnyCluster): Promise<void> {
 }
 
 /** Replaces a dead server. Its etcd member must leave before another can join. */
-export async function applyDead(cluster: AnyCluster): Promise<void> {
+export async function applyDead(cluster: Cluster): Promise<void> {
   await cluster.lab.cut('agent-2')
   await eventually(async () => assert.match(await cluster.kubectl('get node agent-2'), /NotReady/))
   setHosts(cluster, servers, ['agent-1'])

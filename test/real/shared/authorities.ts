@@ -4,14 +4,14 @@ import { join } from 'node:path'
 import { parse } from 'yaml'
 import { combine } from '../../../runner/expression/helpers/data.js'
 import { runOrThrow } from '../../lab/run.js'
-import { type AnyCluster, isKubeadm } from './cluster.js'
+import { type Cluster, isKubeadm } from '../driver/cluster.js'
 
 const recipes = readFileSync(new URL('../../../docs/access.md', import.meta.url), 'utf8')
 const block = (language: string, start: string): string =>
   new RegExp(`^\`\`\`${language}\n(${start}.*?)^\`\`\`$`, 'ms').exec(recipes)![1]!
 
 /** Creates CAs in FOLDER/pki with the recipe from docs/access.md, signed by the root CA in the cluster's directory. */
-export async function makeAuthorities(cluster: AnyCluster, folder: string): Promise<string> {
+export async function makeAuthorities(cluster: Cluster, folder: string): Promise<string> {
   const cwd = join(cluster.dir, folder)
   mkdirSync(cwd, { recursive: true })
   const recipe = block('sh', 'mkdir')
@@ -24,10 +24,10 @@ export async function makeAuthorities(cluster: AnyCluster, folder: string): Prom
   return join(cwd, 'pki')
 }
 
-const apiCa = (cluster: AnyCluster): string => (isKubeadm(cluster) ? 'ca' : 'server-ca')
+const apiCa = (cluster: Cluster): string => (isKubeadm(cluster) ? 'ca' : 'server-ca')
 
 /** Configures custom CAs, and checks that a mismatched key is rejected without connecting to a host. Run before `create`. */
-export async function authorities(cluster: AnyCluster): Promise<void> {
+export async function authorities(cluster: Cluster): Promise<void> {
   const root =
     'req -x509 -newkey rsa:2048 -nodes -subj /CN=root -days 4000 -keyout root-ca.key -out root-ca.crt'
   await runOrThrow('openssl', root.split(' '), { cwd: cluster.dir })
@@ -40,7 +40,7 @@ export async function authorities(cluster: AnyCluster): Promise<void> {
   const mismatchedPki = await makeAuthorities(cluster, 'wrong')
   copyFileSync(join(pki, `${apiCa(cluster)}.key`), join(mismatchedPki, `${apiCa(cluster)}.key`))
   await cluster.refuses(
-    /ca\.key is not the key of/,
+    ['wrong-setting', 'cluster_ca_dir', 'ca.key'],
     'cluster',
     `cluster_ca_dir=${mismatchedPki}`,
     'ansible_user=nobody',
@@ -50,7 +50,7 @@ export async function authorities(cluster: AnyCluster): Promise<void> {
 }
 
 /** Checks that API server certificates chain to the root CA, that no host has the root key, and that other CAs are rejected. */
-export async function chain(cluster: AnyCluster): Promise<void> {
+export async function chain(cluster: Cluster): Promise<void> {
   const pki = join(cluster.dir, String(cluster.vars.cluster_ca_dir))
   const servedCerts = await cluster.onAll(
     'openssl s_client -connect 127.0.0.1:6443 </dev/null 2>/dev/null | openssl x509 2>/dev/null || true',
@@ -81,5 +81,5 @@ export async function chain(cluster: AnyCluster): Promise<void> {
   )
   assert.equal(found.join(''), '')
   const other = await makeAuthorities(cluster, 'other')
-  await cluster.refuses(/already has other CAs/, 'cluster', `cluster_ca_dir=${other}`)
+  await cluster.refuses(['wrong-setting', 'cluster_ca_dir', 'server-1'], 'cluster', `cluster_ca_dir=${other}`)
 }

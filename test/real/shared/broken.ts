@@ -6,7 +6,7 @@ import { filterTraffic } from '../../lab/network.js'
 import { labFiles } from '../../lab/paths.js'
 import { recordHost } from '../../lab/state.js'
 import { openBundle } from '../../support/bundle.js'
-import { eventually } from '../canaries.js'
+import { eventually } from '../driver/eventually.js'
 import { diagnosed, follow, healthy, type Patient, serversOf } from './advice.js'
 
 // Each step makes a fault, reads the advice of status.yaml, follows it, and ends with a healthy cluster.

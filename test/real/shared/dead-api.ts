@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { eventually } from '../canaries.js'
+import { type Cluster, isKubeadm } from '../driver/cluster.js'
+import { eventually } from '../driver/eventually.js'
 import { diagnosed, follow, healthy, serversOf } from './advice.js'
-import { type AnyCluster, isKubeadm } from './cluster.js'
 
 const overwrite = (files: string) =>
   `for file in ${files}; do [ ! -e $file ] || head -c 1M /dev/urandom >$file; done`
@@ -12,18 +12,18 @@ const damageKubeadm = `pkill -STOP -x etcd; ${overwrite('/var/lib/etcd/member/sn
 const damageK3s = `systemctl stop k3s; cd /var/lib/rancher/k3s/server/db; rm -f state.db-*
 ${overwrite('state.db etcd/member/snap/db')}; systemctl start --no-block k3s`
 
-const damage = (cluster: AnyCluster, host: string) =>
+const damage = (cluster: Cluster, host: string) =>
   cluster.sh(host, isKubeadm(cluster) ? damageKubeadm : damageK3s)
 
 /** Needs three servers. */
-export async function damagedMember(cluster: AnyCluster): Promise<void> {
+export async function damagedMember(cluster: Cluster): Promise<void> {
   await damage(cluster, 'server-2')
   await follow(cluster, (await diagnosed(cluster, 'datastore')).steps)
   await healthy(cluster)
 }
 
 /** Damages the datastore of every server, and restores a backup. New pods must then read the Secret, which was deleted after the backup. */
-export async function deadApi(cluster: AnyCluster): Promise<void> {
+export async function deadApi(cluster: Cluster): Promise<void> {
   const backups = join(cluster.dir, 'dead-api')
   await cluster.play('backup', `backup_dir=${backups}`, ...(isKubeadm(cluster) ? [] : ['sqlite=stop']))
   const folder = join(backups, readdirSync(backups).at(-1)!)

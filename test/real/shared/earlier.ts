@@ -1,17 +1,49 @@
 /** Steps on a cluster of three servers and two agents that an earlier release has created. */
 import assert from 'node:assert/strict'
-import { eventually } from '../canaries.js'
-import { expectNodes, expectWiped, servers, setHosts, tsplay, tsplayApply } from './apply.js'
-import { type AnyCluster, isKubeadm } from './cluster.js'
+import { resolve } from 'node:path'
+import { type Cluster, isKubeadm } from '../driver/cluster.js'
+import { eventually } from '../driver/eventually.js'
+import { options } from '../driver/options.js'
+import { buildIn } from '../driver/program.js'
+import { apply, expectNodes, expectWiped, servers, setHosts, tsplayApply } from './apply.js'
+import { contextOf, latestBackup } from './backups.js'
 import { createVolume, readOrder } from './in-use.js'
 
-export async function createByEarlier(cluster: AnyCluster, checkout: string | undefined): Promise<void> {
-  assert.ok(checkout, 'this step needs --earlier DIR')
+export const earlierSteps = [
+  'earlierCreate',
+  'earlierKept',
+  'earlierBackup',
+  'earlierSetting',
+  'earlierShrink',
+  'earlierServer',
+]
+
+const byEarlier = (cluster: Cluster, ...words: string[]) =>
+  cluster.tsplay(words, { build: buildIn(resolve(options.earlier)) })
+
+export async function createByEarlier(cluster: Cluster): Promise<void> {
   setHosts(cluster, servers, ['agent-1', 'agent-2'])
-  await tsplay(cluster, ['cluster.yaml'], checkout)
+  await byEarlier(cluster, 'cluster.yaml')
 }
 
-export async function earlierSetting(cluster: AnyCluster): Promise<void> {
+/** No service and no part of the control plane restarts. */
+export async function earlierKept(cluster: Cluster): Promise<void> {
+  const script =
+    'systemctl show -P MainPID k3s k3s-agent kubelet containerd; pidof kube-apiserver etcd || true'
+  const pids = () => cluster.onAll(script, [...servers, 'agent-1', 'agent-2'])
+  const before = await pids()
+  await apply(cluster)
+  assert.deepEqual(await pids(), before)
+}
+
+export async function earlierBackup(cluster: Cluster): Promise<void> {
+  await byEarlier(cluster, 'backup')
+  await cluster.kubectl('create namespace later')
+  await cluster.play('restore', `backup=${latestBackup(cluster)}`, `confirm=${contextOf(cluster)}`)
+  assert.doesNotMatch(await cluster.kubectl('get namespaces -o name'), /later/)
+}
+
+export async function earlierSetting(cluster: Cluster): Promise<void> {
   cluster.set(
     isKubeadm(cluster)
       ? { kubeadm_kubelet_config: { ...(cluster.vars.kubeadm_kubelet_config as object), maxPods: 99 } }
@@ -24,17 +56,17 @@ export async function earlierSetting(cluster: AnyCluster): Promise<void> {
 }
 
 /** The last agent has a volume, so the first one leaves. */
-export async function earlierShrink(cluster: AnyCluster): Promise<void> {
+export async function earlierShrink(cluster: Cluster): Promise<void> {
   await createVolume(cluster, 'agent-2')
   const pool = isKubeadm(cluster) ? 'agent' : 'general'
-  await tsplay(cluster, ['scale', '--yes', '-e', `pool=${pool}`, '-e', 'replicas=1'])
+  await cluster.tsplay(['scale', '--yes', '-e', `pool=${pool}`, '-e', 'replicas=1'])
   await expectNodes(cluster, ...servers, 'agent-2')
   await expectWiped(cluster, 'agent-1')
   assert.equal(await readOrder(cluster), 'one')
   setHosts(cluster, servers, ['agent-2'])
 }
 
-export async function earlierServer(cluster: AnyCluster): Promise<void> {
+export async function earlierServer(cluster: Cluster): Promise<void> {
   const next = ['server-1', 'server-2', 'agent-1']
   setHosts(cluster, next, ['agent-2'])
   await tsplayApply(cluster, '--yes', '--prune')

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
-import { eventually } from '../canaries.js'
-import { type AnyCluster, isKubeadm } from './cluster.js'
+import { type Cluster, isKubeadm } from '../driver/cluster.js'
+import { eventually } from '../driver/eventually.js'
 
 interface Fault {
   /** The script that injects the fault on a node. `repair` reverts it. */
@@ -26,7 +26,7 @@ const raiseMemoryLimits = `for name in memory.memsw.limit_in_bytes memory.limit_
 done`
 
 /** Returns scripts that switch containerd's cgroup driver. The kubelet keeps its driver, which causes a mismatch. */
-function cgroupDriverMismatch(cluster: AnyCluster) {
+function cgroupDriverMismatch(cluster: Cluster) {
   const flip =
     "sed -i 's/SystemdCgroup = true/SystemdCgroup = was/; s/SystemdCgroup = false/SystemdCgroup = true/; s/SystemdCgroup = was/SystemdCgroup = false/'"
   const config = '/var/lib/rancher/k3s/agent/etc/containerd/config'
@@ -38,7 +38,7 @@ function cgroupDriverMismatch(cluster: AnyCluster) {
   }
 }
 
-const faultsOf = (cluster: AnyCluster): Record<string, Fault> => ({
+const faultsOf = (cluster: Cluster): Record<string, Fault> => ({
   logs: {
     ...wrapProgram('runc', '*" start "*', 'rm -f /var/log/pods/tsplay-verify_*/*/*.log'),
     reported: 'kubectl logs fails for pods on NODE',
@@ -59,16 +59,18 @@ const faultsOf = (cluster: AnyCluster): Record<string, Fault> => ({
 })
 
 /** Injects each fault on the agent, and asserts that the matching check of verify.yaml fails for that node only. */
-export async function faults(cluster: AnyCluster): Promise<void> {
+export async function faults(cluster: Cluster): Promise<void> {
   const agent = cluster.hosts.at(-1)!
   for (const [check, { make, repair, reported }] of Object.entries(faultsOf(cluster))) {
     await cluster.sh(agent, make)
     try {
       const reason = new RegExp(`^(?!.*on server-1).*${reported.replace('NODE', agent)}`)
-      await cluster.refuses(
+      assert.match(
+        await cluster.expectFailure(
+          'verify',
+          `{"cluster_verify_checks":["${check}"],"cluster_verify_timeout":30}`,
+        ),
         reason,
-        'verify',
-        `{"cluster_verify_checks":["${check}"],"cluster_verify_timeout":30}`,
       )
     } finally {
       await cluster.sh(agent, repair)

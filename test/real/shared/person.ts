@@ -3,11 +3,11 @@ import { X509Certificate } from 'node:crypto'
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { parse } from 'yaml'
-import type { AnyCluster } from './cluster.js'
+import type { Cluster } from '../driver/cluster.js'
 
 const alice = ['user=alice', 'namespace=shop']
 
-function kubeconfigOf(cluster: AnyCluster) {
+function kubeconfigOf(cluster: Cluster) {
   const folder = join(cluster.dir, 'kubeconfigs')
   const path = join(folder, readdirSync(folder).find((name) => /^alice@.*\.yaml$/.test(name))!)
   const { clusters, users } = parse(readFileSync(path, 'utf8'))
@@ -24,7 +24,7 @@ function kubeconfigOf(cluster: AnyCluster) {
 
 /** Lists or creates ConfigMaps in a namespace with the given kubeconfig, and returns the HTTP status. */
 function statusOf(
-  cluster: AnyCluster,
+  cluster: Cluster,
   { server, ...files }: ReturnType<typeof kubeconfigOf>,
   verb: 'list' | 'create',
   namespace: string,
@@ -41,7 +41,7 @@ curl -sS --noproxy '*' -m 30 -o /dev/null -w '%{http_code}' --cacert cacert --ce
 }
 
 /** Checks that a user has access to one namespace only, and loses it after revocation. */
-export async function person(cluster: AnyCluster): Promise<void> {
+export async function person(cluster: Cluster): Promise<void> {
   await cluster.lab.install(cluster.hosts.at(-1)!, 'curl')
   await cluster.kubectl(`apply -f - <<END\napiVersion: v1\nkind: Namespace\nmetadata: { name: shop }\nEND`)
   await cluster.play('kubeconfig', ...alice, 'role=edit')
@@ -54,10 +54,10 @@ export async function person(cluster: AnyCluster): Promise<void> {
 }
 
 /** Checks invalid input, check mode, role changes, lifetimes, and group access that survives revocation. Run after `person`. */
-export async function groups(cluster: AnyCluster): Promise<void> {
+export async function groups(cluster: Cluster): Promise<void> {
   const first = kubeconfigOf(cluster)
   await cluster.refuses(
-    /no ClusterRole editor.*no namespace shoq/,
+    ['wrong-option', 'editor', 'shoq'],
     'kubeconfig',
     'user=bob',
     'role=editor',
@@ -98,12 +98,7 @@ export async function groups(cluster: AnyCluster): Promise<void> {
   await cluster.kubectl('create rolebinding ops --clusterrole=view --group=ops')
   await cluster.play('kubeconfig', ...alice, 'revoke=true', '--check')
   assert.equal(await statusOf(cluster, groupKubeconfig, 'list', 'shop'), '200')
-  await cluster.refuses(
-    /alice keeps access: view in default through the group ops/,
-    'kubeconfig',
-    'user=alice',
-    'revoke=true',
-  )
+  await cluster.refuses(['user-access', 'alice', 'ops'], 'kubeconfig', 'user=alice', 'revoke=true')
   assert.equal(await statusOf(cluster, groupKubeconfig, 'list', 'shop'), '403')
   assert.equal(await statusOf(cluster, groupKubeconfig, 'list', 'default'), '200')
   await cluster.kubectl('delete rolebinding ops')

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { combine } from '../../../runner/expression/helpers/data.js'
-import { eventually } from '../canaries.js'
-import { type AnyCluster, isKubeadm } from './cluster.js'
+import { type Cluster, isKubeadm } from '../driver/cluster.js'
+import { eventually } from '../driver/eventually.js'
 
-function badSettings(cluster: AnyCluster): Record<string, unknown>[] {
+function badSettings(cluster: Cluster): Record<string, unknown>[] {
   const { vars } = cluster
   if (!isKubeadm(cluster))
     return ['kube-apiserver-arg', 'kubelet-arg'].map((flag) => ({
@@ -17,7 +17,7 @@ function badSettings(cluster: AnyCluster): Record<string, unknown>[] {
 }
 
 /** Gives the API server, and then the kubelet, a wrong flag. Each run must fail, and leave a cluster that matches the former inventory. */
-export async function badFlags(cluster: AnyCluster): Promise<void> {
+export async function badFlags(cluster: Cluster): Promise<void> {
   const others = cluster.hosts.slice(1)
   const script = 'systemctl show -P MainPID k3s k3s-agent kubelet; pidof kube-apiserver || true'
   const pids = () => Promise.all(others.map((host) => cluster.sh(host, script)))

@@ -14,7 +14,7 @@ import {
 } from './broken.js'
 import { damagedMember, deadApi } from './dead-api.js'
 import { dns, dnsKept } from './dns.js'
-import { earlierServer, earlierSetting, earlierShrink } from './earlier.js'
+import { earlierBackup, earlierKept, earlierServer, earlierSetting, earlierShrink } from './earlier.js'
 import { faults } from './faults.js'
 import { reinstalled, renamed, volumes } from './in-use.js'
 import { groups, person } from './person.js'
@@ -58,6 +58,8 @@ export const sharedSteps = {
   applyDead,
   cutAgent,
   catchUp,
+  earlierKept,
+  earlierBackup,
   earlierSetting,
   earlierShrink,
   earlierServer,

@@ -2,10 +2,10 @@ import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
 import { mkdtempSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { type AnyCluster, isKubeadm } from './cluster.js'
+import { type Cluster, isKubeadm } from '../driver/cluster.js'
 
 /** Checks that kubectl accepts the server at an address that its certificate lacks, also after a later run. */
-export async function tunnel(cluster: AnyCluster): Promise<void> {
+export async function tunnel(cluster: Cluster): Promise<void> {
   const file = join(cluster.dir, 'tunnel.yaml')
   await cluster.play('kubeconfig', `kubeconfig=${file}`, 'kubeconfig_server=https://127.0.0.9:6443')
   await cluster.play('kubeconfig', `kubeconfig=${file}`)
@@ -18,7 +18,7 @@ export async function tunnel(cluster: AnyCluster): Promise<void> {
 }
 
 /** Restores the copy of a scheduled backup into a new cluster. */
-export async function copiedBackup(cluster: AnyCluster): Promise<void> {
+export async function copiedBackup(cluster: Cluster): Promise<void> {
   await cluster.kubectl('create secret generic copied --from-literal=a=b')
   cluster.set({
     cluster_backup_interval: '7d',
@@ -41,7 +41,7 @@ export async function copiedBackup(cluster: AnyCluster): Promise<void> {
   cluster.set({ cluster_backup_interval: undefined, cluster_backup_command: undefined })
 }
 
-export async function expiringCertificate(cluster: AnyCluster): Promise<void> {
+export async function expiringCertificate(cluster: Cluster): Promise<void> {
   const file = `${isKubeadm(cluster) ? '/etc/kubernetes/pki' : '/var/lib/rancher/k3s/server/tls'}/short.crt`
   await cluster.sh(
     'server-1',
@@ -52,10 +52,10 @@ export async function expiringCertificate(cluster: AnyCluster): Promise<void> {
 }
 
 /** A pod without a controller fails the drain of the named node. */
-export async function forcedReboot(cluster: AnyCluster): Promise<void> {
+export async function forcedReboot(cluster: Cluster): Promise<void> {
   await cluster.kubectl(`run bare --image=none --overrides='{"spec":{"nodeName":"agent-1"}}'`)
   await cluster.onAll('touch /run/same-boot')
-  await cluster.refuses(/no controller/, 'reboot', '--node=agent-1', '--drain')
+  assert.match(await cluster.expectFailure('reboot', '--node=agent-1', '--drain'), /no controller/)
   await cluster.play('reboot', '--node=agent-1', '--force-drain')
   assert.deepEqual(
     await cluster.onAll('find /run -maxdepth 1 -name same-boot'),

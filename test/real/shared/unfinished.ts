@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict'
 import { stateOf } from '../../lab/lab.js'
 import { filterTraffic } from '../../lab/network.js'
-import { eventually } from '../canaries.js'
+import { type Cluster, isKubeadm } from '../driver/cluster.js'
+import { eventually } from '../driver/eventually.js'
 import { apply, failingCommand } from './apply.js'
-import { type AnyCluster, isKubeadm } from './cluster.js'
 
 /** Creates the cluster while the lab's bridge drops the packets of pods. */
-export async function createWithBlockedPods(cluster: AnyCluster): Promise<void> {
+export async function createWithBlockedPods(cluster: Cluster): Promise<void> {
   const { dir } = cluster.lab
   const packets = isKubeadm(cluster) ? ['-d', '10.244.0.0/16'] : ['-p', 'udp', '--dport', '8472']
   const admit = await filterTraffic(dir, stateOf(dir), ...packets, '-j', 'DROP')
@@ -21,7 +21,7 @@ export async function createWithBlockedPods(cluster: AnyCluster): Promise<void> 
 }
 
 /** A quota keeps CoreDNS from getting its second pod. */
-export async function missingReplica(cluster: AnyCluster): Promise<void> {
+export async function missingReplica(cluster: Cluster): Promise<void> {
   await cluster.kubectl('-n kube-system create quota full --hard=pods=0')
   await eventually(async () => assert.match(await cluster.kubectl('-n kube-system get quota full'), /\/0/))
   cluster.set({ cluster_dns_nodes_per_replica: 1 })

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { quote } from '../../../runner/expression/helpers/text.js'
 import type { Lab } from '../../lab/lab.js'
-import { eventually } from '../canaries.js'
-import { Cluster } from '../kubeadm/cluster.js'
+import { Cluster } from '../driver/cluster.js'
+import { eventually } from '../driver/eventually.js'
+import { leftovers as k3sLeftovers } from '../k3s/leftovers.js'
 import { again, leftovers as kubeadmLeftovers, verify } from '../kubeadm/daily.js'
-import { leftovers as k3sLeftovers } from '../leftovers.js'
 import { guest, onGuest } from './guest.js'
 
 type Distribution = 'k3s' | 'kubeadm'

@@ -17,7 +17,7 @@ const testedElsewhere: Readonly<Record<string, readonly [why: string, test: stri
   ...Object.fromEntries(
     Object.keys(modules)
       .filter((name) => /^(?:mysql|postgresql)_/.test(name))
-      .map((name) => [name, ['a database', 'test/nightly/modules/databases.test.ts'] as const]),
+      .map((name) => [name, ['a database', 'test/slow/modules/databases.test.ts'] as const]),
   ),
   ...Object.fromEntries(
     ['cluster_info', 'setting_changes', 'cluster_settings', 'leave', 'node_settings', 'quorum', 'step'].map(
@@ -60,15 +60,15 @@ const testedElsewhere: Readonly<Record<string, readonly [why: string, test: stri
   seboolean: ['SELinux’s tools', 'test/processes/modules/system/tools.test.ts'],
   seport: ['SELinux’s tools', 'test/processes/modules/system/tools.test.ts'],
   apk: ['Alpine’s own program and packages', 'test/lab/modules/apk.test.ts'],
-  dnf: ['rpm’s tools and packages', 'test/nightly/modules/packages.test.ts'],
-  firewalld: ['its daemon', 'test/nightly/modules/firewalld.test.ts'],
+  dnf: ['rpm’s tools and packages', 'test/slow/modules/packages.test.ts'],
+  firewalld: ['its daemon', 'test/slow/modules/firewalld.test.ts'],
   k8s_manifest: ['a cluster', 'test/lab/modules/k8s.test.ts'],
   k8s_node: ['a cluster', 'test/lab/modules/k8s.test.ts'],
   k8s_wait: ['a cluster', 'test/lab/modules/k8s.test.ts'],
-  pacman: ['its tools and packages', 'test/nightly/modules/packages.test.ts'],
+  pacman: ['its tools and packages', 'test/slow/modules/packages.test.ts'],
   reboot: ['a host that goes away', 'test/lab/modules/system.test.ts'],
-  rpm_key: ['rpm’s tools', 'test/nightly/modules/packages.test.ts'],
-  zypper: ['rpm’s tools and packages', 'test/nightly/modules/packages.test.ts'],
+  rpm_key: ['rpm’s tools', 'test/slow/modules/packages.test.ts'],
+  zypper: ['rpm’s tools and packages', 'test/slow/modules/packages.test.ts'],
 }
 
 /** Modules whose cases do not run on the busybox host, with the reason. */

@@ -124,7 +124,7 @@ describe('a playbook whose only signs are in its conditions', () => {
   })
 })
 
-// `npm run test:releases` compares many more with the builds of earlier releases.
+// `npm run test:compare -- releases` compares many more with the builds of earlier releases.
 it.each(Array.from({ length: 15 }, (_, at) => at + 1))(
   'gives generated playbook %i the meaning that it has as JavaScript, or warns',
   async (seed) => {

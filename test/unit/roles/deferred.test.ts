@@ -10,14 +10,14 @@ import { allNodes, type Include, type PlanNode, type Play } from '../../../runne
 import { summarized } from '../../../runner/playbook/read/deferred/shipped-includes.js'
 import { diskFiles } from '../../../runner/syntax/files.js'
 import { summarizeIncludes } from '../../../scripts/bundle/built-includes.js'
-import { isNightly } from '../../nightly.js'
+import { isSlow } from '../../slow.js'
 import { deferIncludes, loadIncludesEagerly } from '../../support/deferred-includes.js'
 import { temporaryFolder } from '../../support/playbook.js'
 import { filesOfRun } from '../../support/shipped-files.js'
 
 const root = resolve(import.meta.dirname, '../../..')
 /** apply.yaml imports the plays of most others. */
-const playbooks = isNightly
+const playbooks = isSlow
   ? readdirSync(`${root}/playbooks`).filter((name) => name.endsWith('.yaml'))
   : ['apply.yaml', 'restore.yaml', 'status.yaml']
 

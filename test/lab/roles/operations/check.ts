@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { isNightly } from '../../../nightly.js'
+import { isSlow } from '../../../slow.js'
 import { watchDisks } from '../disks.js'
 import { failures, type PlayResult } from '../play.js'
 import { hosts, type OperatedCluster } from './cluster.js'
@@ -15,7 +15,7 @@ const playbooks: Record<string, string[]> = {
   scale: ['prune=true'],
   'remove-node': ['node=server-1'],
   reset: ['confirm=yes'],
-  ...(isNightly && {
+  ...(isSlow && {
     certificates: ['rotate=true'],
     kubeconfig: [],
     stop: ['kill=true'],

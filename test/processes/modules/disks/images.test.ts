@@ -46,7 +46,7 @@ const { host, run, converge } = runnerFor('dash')
 const gpt = { state: 'present', label: 'gpt', number: 1, part_start: '1MiB' }
 
 beforeEach(({ skip }) => {
-  skip(!hasTools, 'no parted, mkfs.ext4 or mkfs.xfs: run scripts/setup.sh')
+  skip(!hasTools, 'no parted, mkfs.ext4 or mkfs.xfs: run scripts/setup-tools.sh')
   sh('rm -f "$1"; truncate -s 32M "$1"')
 })
 afterAll(() => {

@@ -7,7 +7,7 @@ import { satisfiesSpecifiers } from '../../../../runner/expression/pep440.js'
 import { requirementsOf } from '../../../../runner/modules/packages/lib/pip.js'
 import { pip } from '../../../../runner/modules/packages/pip.js'
 import { shellNames } from '../../../lab/modules/shells.js'
-import { isNightly } from '../../../nightly.js'
+import { isSlow } from '../../../slow.js'
 import { runModule, shells } from '../../../support/cases.js'
 import { localHost } from '../../../support/local-host.js'
 
@@ -95,7 +95,7 @@ function writeWheel(name: string, metadata = ''): void {
 }
 
 // Each of the many starts of pip takes seconds.
-if (isNightly)
+if (isSlow)
   test('installs and removes packages in a real virtual environment', { timeout: 300_000 }, async () => {
     const { argv, env } = available[0]!
     const virtualenv = join(root, 'real')

@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { combine } from '../../../../runner/expression/helpers/data.js'
-import { isKubeadm } from '../cluster.js'
+import { isKubeadm } from '../../driver/cluster.js'
 import { holder, spare, type Wanted, type World } from './model.js'
 
 function k3sSettings({ vars }: World, { maxPods, mistake }: Wanted) {

@@ -1,13 +1,11 @@
-import type { AnyCluster } from '../cluster.js'
+import type { Cluster } from '../../driver/cluster.js'
 
 /** The agent with the volume, and the agent that joins and leaves. */
 export const [holder, spare] = ['agent-1', 'agent-2'] as const
 
 /** The cluster under test. It starts healthy, with servers and the agent agent-1; the lab also has agent-2. */
 export interface Subject {
-  readonly cluster: AnyCluster
-  /** The built tsplay. */
-  readonly program: string
+  readonly cluster: Cluster
   /** Sets the next release in the inventory. */
   selectNextRelease(): unknown
   /** Creates the cluster of the inventory again, on fresh hosts. */

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { eventually } from '../../canaries.js'
+import { eventually } from '../../driver/eventually.js'
 import { directoryOf, volumeManifest } from '../in-use.js'
 import { holder, type Model, mustAnswer, nodesOf, spare, type World } from './model.js'
 

@@ -21,9 +21,9 @@ export type Watcher = (host: string, kill: () => void) => void
 
 /** Runs the built program. `words` start with `apply` or a playbook. The results that are not `ok` go to playbooks.log. */
 export async function tsplay(world: World, words: readonly string[], watch?: Watcher): Promise<Outcome> {
-  const { cluster, program } = world
+  const { cluster } = world
   const log = (text: string) => appendFileSync(join(cluster.dir, 'playbooks.log'), `${text}\n`)
-  const argv = [program, ...words, '-i', cluster.inventory, '--output', 'jsonl']
+  const argv = [cluster.build.program, ...words, '-i', cluster.inventory, '--output', 'jsonl']
   const child = spawn(process.execPath, argv, { cwd: cluster.dir, stdio: ['ignore', 'pipe', 'pipe'] })
   const timer = setTimeout(() => child.kill('SIGTERM'), 1_500_000)
   const errors: string[] = []

@@ -5,7 +5,7 @@ import type { Installation } from '../../../../roles/kube_ownership/lib/k3s/read
 import { planOf } from '../../../../roles/kube_plan/lib/plan.js'
 import { entriesOf, summaryOf } from '../../../../roles/kube_plan/lib/summary.js'
 import type { Change } from '../../../../roles/kube_state/lib/request.js'
-import { isNightly } from '../../../nightly.js'
+import { isSlow } from '../../../slow.js'
 import { runs } from '../../../support/properties.js'
 import { cluster, type Host, restart, volumeOn } from './clusters.js'
 
@@ -174,7 +174,7 @@ it('loses a volume only with consent, and names it', () => {
 
 it('has no step, warning or problem for a converged cluster', () => {
   const service = { outdated: false, ready: true, running: true, previous_release: null }
-  const busy = (isNightly ? cases : cases.slice(0, runs(1000))).find(({ given, hosts, volumes }) => {
+  const busy = (isSlow ? cases : cases.slice(0, runs(1000))).find(({ given, hosts, volumes }) => {
     const to = named(given.target)
     const { spec, state } = cluster(
       hosts.map(({ name, zone }) => ({ name, zone, release: to })),

@@ -1,0 +1,82 @@
+import assert from 'node:assert/strict'
+import { appendFileSync } from 'node:fs'
+import { join, resolve } from 'node:path'
+import type { RunEvent, ShownProblem } from '../../../runner/events.js'
+import { run } from '../../lab/run.js'
+import { options } from './options.js'
+
+export interface Build {
+  /** The directory that contains playbooks/ and inventories/. */
+  readonly root: string
+  readonly program: string
+}
+
+export const buildIn = (root: string): Build => ({ root, program: join(root, 'dist/runner/cli.cjs') })
+
+export const testedBuild = buildIn(resolve(options.tsplay ?? resolve(import.meta.dirname, '../../..')))
+
+export interface Call {
+  readonly program: string
+  readonly cwd: string
+  /** The directory of playbooks.log. */
+  readonly logDir: string
+  readonly exitCodes: readonly number[]
+  readonly env?: Readonly<Record<string, string>>
+}
+
+export interface Outcome {
+  readonly code: number
+  readonly stdout: string
+  /** The standard output, and then the standard error. */
+  readonly output: string
+}
+
+export function logRun(logDir: string, words: readonly string[], output: string, end: string): void {
+  const entry = `$ ${words.join(' ')}\n${output}${end} at ${new Date().toISOString()}\n\n`
+  appendFileSync(join(logDir, 'playbooks.log'), entry)
+}
+
+/** Runs tsplay, logs the run, and asserts its exit code. */
+export async function runTsplay(words: readonly string[], call: Call): Promise<Outcome> {
+  const variables = Object.entries(call.env ?? {}).map((entry) => entry.join('='))
+  const { code, stdout, stderr } = await run(
+    'env',
+    [...variables, process.execPath, call.program, ...words],
+    {
+      cwd: call.cwd,
+      timeoutMs: 1_500_000,
+    },
+  )
+  const output = stdout + stderr
+  logRun(call.logDir, words, output, `exit code ${code}`)
+  assert.ok(
+    code !== null && call.exitCodes.includes(code),
+    `${words.join(' ')} ended with ${code}:\n${output.slice(-3000)}`,
+  )
+  return { code, stdout, output }
+}
+
+export const oneLine = (text: string): string => text.replace(/\s+/g, ' ')
+
+/** The code of a problem, with the names that the problem must mention. */
+export type Refusal = string | readonly [code: string, ...names: string[]]
+
+function problemsIn(jsonl: string): ShownProblem[] {
+  return jsonl
+    .split('\n')
+    .filter((line) => line.startsWith('{'))
+    .map((line): RunEvent => JSON.parse(line))
+    .flatMap((event) => (event.type === 'host_finished' && !event.result.ignored ? event.result.items : []))
+    .flatMap((item) => item.problems ?? [])
+}
+
+/** Asserts that the output of `--output jsonl` has the problem. */
+export function expectProblem(jsonl: string, refusal: Refusal): void {
+  const [code, ...names] = [refusal].flat()
+  const problems = problemsIn(jsonl)
+  const text = JSON.stringify(problems.filter((problem) => problem.code === code))
+  assert.ok(
+    text !== '[]' && names.every((name) => text.includes(name)),
+    `expected the problem ${[code, ...names].join(', ')}, but found ${JSON.stringify(problems)}`,
+  )
+}

@@ -1,0 +1,18 @@
+import assert from 'node:assert/strict'
+import { expectNodes, failingCommand, tsplayApply } from '../shared/apply.js'
+import type { ExampleCluster } from './example.js'
+
+/** Changes the token while the first agent cannot start. The other agent must still be able to. */
+export async function tokenWithBrokenAgent(cluster: ExampleCluster): Promise<void> {
+  const file = '/etc/rancher/k3s/config.yaml.d/broken.yaml'
+  cluster.setAgents(['agent-1', 'agent-2'])
+  await tsplayApply(cluster, '--yes')
+  await cluster.sh('agent-1', `systemctl stop k3s-agent; echo 'snapshotter: none' >${file}`)
+  await failingCommand(cluster, 'token', '-e', 'k3s_start_timeout=60')
+  await cluster.sh('agent-2', 'timeout 120 systemctl restart k3s-agent')
+  const token = (await cluster.sh('server-1', 'cat /var/lib/rancher/k3s/server/token')).split(':').at(-1)!
+  assert.ok((await cluster.sh('agent-2', 'cat /etc/rancher/k3s/config.yaml')).includes(token))
+  await cluster.sh('agent-1', `rm ${file}`)
+  await cluster.tsplay(['token', '--yes'])
+  await expectNodes(cluster, 'agent-1', 'agent-2', 'server-1')
+}

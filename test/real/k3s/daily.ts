@@ -1,0 +1,138 @@
+import assert from 'node:assert/strict'
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { eventually } from '../driver/eventually.js'
+import { busybox, isRealK3s } from './canaries.js'
+import type { ExampleCluster } from './example.js'
+import { leftovers } from './leftovers.js'
+
+/** Checks that playbooks skip a spare host until its pool grows. The host then joins, with a label that is set through the API. */
+export async function pools(cluster: ExampleCluster): Promise<void> {
+  const { pool, agent, spare } = cluster.topology
+  cluster.placeGroups({ [pool]: [spare, agent] })
+  assert.match(await cluster.play('upgrade'), /so this host is skipped/)
+  cluster.set({ cluster_pool_sizes: { [pool]: 1 } })
+  await cluster.lab.cut(spare)
+  assert.match(await cluster.play('cluster'), /^no changes on /m)
+  assert.doesNotMatch(await cluster.play('status'), new RegExp(`${spare}: `))
+  await cluster.lab.boot(spare)
+  await cluster.play('stop')
+  await cluster.play('start')
+  assert.equal(await cluster.sh(spare, leftovers), '')
+  await cluster.refuses(['pool', 'cluster_pool_sizes'], 'scale', `pool=${pool}`, 'replicas=2')
+  cluster.set({
+    cluster_pool_sizes: { [pool]: 2 },
+    cluster_node_labels: { 'node-role.kubernetes.io/worker': 'true' },
+  })
+  await cluster.play('scale')
+  assert.match(await cluster.kubectl(`get node ${spare}`), / Ready +worker /)
+  assert.match(await cluster.play('scale'), /^no changes on /m)
+}
+
+/** Writes hooks that log their calls to /var/tmp/hooks, and returns the variables that enable them. */
+function hooks(cluster: ExampleCluster): string[] {
+  return ['before', 'after'].map((time) => {
+    const task = `- shell: test <%= vars.hook_passes ?? 1 %> = 1 && echo ${time} <%= cluster_node_action %> >>/var/tmp/hooks\n`
+    writeFileSync(join(cluster.dir, `${time}.yaml`), task)
+    return `k3s_${time}_node=${time}.yaml`
+  })
+}
+
+/** Checks that a failed hook or a disruption budget blocks node removal, and a pod selector unblocks it. Needs `pools`. */
+export async function budget(cluster: ExampleCluster): Promise<void> {
+  const { pool, spare } = cluster.topology
+  await cluster.kubectl(`apply -f - <<END
+apiVersion: v1
+kind: Pod
+metadata: { name: storage, labels: { app: storage } }
+spec: { nodeName: ${spare}, containers: [{ name: main, image: "${await busybox(cluster)}", command: [sleep, "86399"] }] }
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: { name: keep-storage }
+spec: { minAvailable: 1, selector: { matchLabels: { app: storage } } }
+END`)
+  await eventually(async () => assert.match(await cluster.kubectl('get pod storage'), /Running/))
+  cluster.set({ cluster_pool_sizes: { [pool]: 1 } })
+  await cluster.refuses(['unhealthy', 'cluster_pool_sizes'], 'status', 'strict=true')
+  await cluster.refuses(
+    ['wrong-setting', 'pod_selecter'],
+    'upgrade',
+    '{"cluster_drain":{"pod_selecter":"a"}}',
+  )
+  await cluster.refuses(
+    ['not-removed', 'keep-storage', 'default/storage'],
+    'scale',
+    '{"cluster_drain":{"timeout":3}}',
+  )
+  const selector = '{"cluster_drain":{"pod_selector":"app!=storage"}}'
+  assert.match(
+    await cluster.expectFailure('scale', selector, ...hooks(cluster), 'hook_passes=0'),
+    /before\.yaml/,
+  )
+  assert.match(await cluster.kubectl(`get node ${spare}`), / Ready /)
+  await cluster.play('scale', selector, ...hooks(cluster))
+  assert.equal(await cluster.sh(spare, `cat /var/tmp/hooks; ${leftovers}`), 'before remove\nafter remove')
+  await cluster.kubectl('delete pod storage --force --ignore-not-found')
+  cluster.set({ cluster_pool_sizes: {} })
+  cluster.placeGroups({})
+}
+
+/** Checks that playbooks either honour --limit or reject it before changing anything. */
+export async function limit(cluster: ExampleCluster): Promise<void> {
+  const { agent } = cluster.topology
+  const limitArg = `--limit=${agent}`
+  assert.doesNotMatch(
+    await cluster.play('reboot', limitArg, 'drain=true', ...hooks(cluster)),
+    /no host matches/,
+  )
+  cluster.set({ agent_config_yaml: { 'kubelet-arg': ['max-pods=100'] } })
+  await cluster.play('cluster', limitArg, ...hooks(cluster))
+  assert.equal(
+    await cluster.sh(agent, 'xargs </var/tmp/hooks'),
+    'before reboot after reboot before restart after restart',
+  )
+  assert.doesNotMatch(await cluster.play('status', '--limit=server-1'), /not in the inventory/)
+  for (const playbook of ['token', 'restore', 'secrets-encryption'])
+    await cluster.refuses(['limit', 'server-1'], playbook, limitArg, 'rotate=true')
+  await cluster.refuses(['limit', agent], 'remove-node', '--limit=server-1', `node=${agent}`)
+}
+
+/** A minimal network plugin: a DaemonSet that writes a CNI configuration. */
+const pluginManifest = (image: string) => `apiVersion: apps/v1
+kind: DaemonSet
+metadata: { name: plugin, namespace: kube-system }
+spec:
+  selector: { matchLabels: { app: plugin } }
+  template:
+    metadata: { labels: { app: plugin } }
+    spec:
+      hostNetwork: true
+      tolerations: [{ operator: Exists }]
+      volumes: [{ name: cni, hostPath: { path: /etc/cni/net.d, type: DirectoryOrCreate } }]
+      containers:
+        - name: main
+          image: ${image}
+          volumeMounts: [{ name: cni, mountPath: /cni }]
+          env: [{ name: CONFIG, value: '{"cniVersion":"1.0.0","name":"lab","plugins":[{"type":"bridge"}]}' }]
+          command: [sh, -c, 'echo "$CONFIG" >/cni/10-lab.conflist; sleep 86399']
+`
+
+/** Creates a cluster without flannel, and checks that a network plugin in `cluster_manifests` makes it Ready. Run after `reset`. */
+export async function plugin(cluster: ExampleCluster): Promise<void> {
+  const faults = '/etc/tsplay-lab/k3s-faults.json'
+  if (!isRealK3s(cluster))
+    await cluster.onAll(
+      `mkdir -p /etc/tsplay-lab; echo '{"faults":{"node-ready":{"mode":"fail"}}}' >${faults}`,
+    )
+  cluster.set({ server_config_yaml: { 'flannel-backend': 'none' }, k3s_network_policy: false })
+  assert.match(await cluster.play('cluster'), /until you install a network/)
+  const file = join(cluster.dir, 'plugin.yaml')
+  cluster.set({ cluster_manifests: [file] })
+  writeFileSync(file, 'apiVersion: v1\nkind: ConfigMap\nmetadata: { name: no-plugin }\n')
+  assert.match(await cluster.expectFailure('cluster', 'k3s_ready_timeout=1'), /network not ready/)
+  if (!isRealK3s(cluster)) return
+  writeFileSync(file, pluginManifest(await busybox(cluster)))
+  await cluster.play('cluster')
+  assert.doesNotMatch(await cluster.kubectl('get nodes'), /NotReady/)
+}

@@ -1,0 +1,164 @@
+import { expect } from 'vitest'
+import { Cluster } from '../driver/cluster.js'
+import { options } from '../driver/options.js'
+import type { Scenario } from '../driver/scenario.js'
+import { kubeadmLosses } from '../losses/scenario.js'
+import { packets } from '../network/packets.js'
+import { objectsScenario } from '../objects/scenario.js'
+import { offsiteScenario } from '../offsite/scenario.js'
+import { createByEarlier, earlierSteps } from '../shared/earlier.js'
+import { sharedSteps } from '../shared/steps.js'
+import * as adoption from './adoption.js'
+import { apiDown, resetWithoutApi } from './api-down.js'
+import { checkCanaries, createCanaries } from './canaries.js'
+import * as changes from './changes.js'
+import { again, check, create, plan, reset, scale, verify } from './daily.js'
+import * as effects from './effects.js'
+import * as etcdHosts from './etcd-hosts.js'
+import * as externalCa from './external-ca.js'
+import * as failures from './failures.js'
+import { wrongBackups } from './guards.js'
+import { patch } from './patch.js'
+import { plain } from './plain.js'
+import { PlannedCluster } from './plans.js'
+import { registry } from './registry.js'
+import { schedule } from './schedule.js'
+import { secrets } from './secrets.js'
+import { abandoned, prepare, shards } from './shards.js'
+import * as sources from './sources.js'
+import { verifyInTerminal } from './transcript.js'
+import { ubuntu } from './ubuntu.js'
+import * as unfinished from './unfinished.js'
+
+const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
+  ...{ check, create, again, plan, verify, scale, reset, prepare, shards, abandoned, plain, registry, patch },
+  wrongBackups,
+  packets,
+  ubuntu,
+  verifyInTerminal,
+  'api-down': apiDown,
+  resetWithoutApi,
+  schedule,
+  secrets,
+  ...adoption,
+  ...changes,
+  ...etcdHosts,
+  ...externalCa,
+  ...failures,
+  ...sources,
+  ...unfinished,
+  ...sharedSteps,
+  async earlierCreate(cluster) {
+    await createByEarlier(cluster)
+    await createCanaries(cluster)
+  },
+}
+
+interface Outline {
+  readonly servers: number
+  /** Hosts that are not in the first inventory. */
+  readonly spares?: number
+  readonly steps: string
+}
+
+/** The steps that leave the canaries as they are, or leave no whole cluster. */
+const withoutCanaries =
+  'authorities person prepare shards check again plan verify verifyInTerminal packets wrongBackups backup reset etcdReset resetWithoutApi release cutAgent withoutAgent'.split(
+    ' ',
+  )
+const ClusterOfRun = options.plans ? PlannedCluster : Cluster
+
+/** Each scenario starts on fresh hosts, with one agent. */
+const scenarioOf = ({ servers, spares = 1, steps: order }: Outline): Scenario<Cluster> => ({
+  lab: { nodes: servers + 1 + spares, servers, kubeadm: true, k3s: '' },
+  prepare: (lab) =>
+    new Cluster(lab).configure(
+      lab.hosts.filter(({ kind }) => kind === 'server').map(({ name }) => name),
+      ['agent-1'],
+    ),
+  open: (lab) => new ClusterOfRun(lab),
+  steps,
+  order: order.split(' '),
+  async afterStep(cluster, step) {
+    if (cluster instanceof PlannedCluster) expect.soft(cluster.deviations.splice(0)).toEqual([])
+    if (!withoutCanaries.includes(step) && cluster.vars.distribution === 'kubeadm')
+      await checkCanaries(cluster)
+  },
+})
+
+/** One server, without an agent and without canaries. */
+const effectsScenario: Scenario<Cluster> = {
+  lab: { nodes: 1, servers: 1, kubeadm: true, k3s: '' },
+  prepare: (lab) => new Cluster(lab).configure(['server-1'], []),
+  open: (lab) => new Cluster(lab),
+  steps: effects,
+  order: 'bare copiedManifest deletedProxy failedProbes deadRestore kubeletSettings calicoLeftovers'.split(
+    ' ',
+  ),
+}
+
+export const kubeadmScenarios = {
+  'kubeadm-daily': scenarioOf({
+    servers: 1,
+    steps: 'check create again plan verifyInTerminal packets person wrongBackups scale reset',
+  }),
+  'kubeadm-shards': scenarioOf({ servers: 1, steps: 'prepare create shards reset plain adopt grow' }),
+  'kubeadm-single': scenarioOf({
+    servers: 1,
+    steps:
+      'create abandoned addons secrets registry certificates driver reboot patch badFlags api-down backup restore move',
+  }),
+  'kubeadm-in-use': scenarioOf({
+    servers: 1,
+    steps: 'create again verify volumes reinstalled renamed reset',
+  }),
+  'kubeadm-broken': scenarioOf({
+    servers: 1,
+    steps:
+      'create fullDisk cordoned oldInventory stoppedRuntime spaceAlarm crashingApi expiredCertificates changedAddress resetWithoutApi',
+  }),
+  'kubeadm-absent': scenarioOf({ servers: 1, steps: 'create cutAgent withoutAgent catchUp' }),
+  'kubeadm-unfinished': scenarioOf({
+    servers: 1,
+    spares: 0,
+    steps: 'blockedPods editedAddons unreadyNode stoppedDns',
+  }),
+  'kubeadm-dns': scenarioOf({ servers: 1, steps: 'create removedApi dns upgrade dnsKept' }),
+  'kubeadm-schedule': scenarioOf({
+    servers: 1,
+    steps: 'create schedule tunnel expiringCertificate forcedReboot copiedBackup',
+  }),
+  'kubeadm-external-ca': scenarioOf({
+    servers: 1,
+    steps: 'keyless again person keylessRenew backup restore keylessGrow noKeys upgrade reset',
+  }),
+  'kubeadm-etcd': scenarioOf({
+    servers: 1,
+    spares: 4,
+    steps:
+      'etcdCreate again etcdReplace etcdReboot etcdRepair etcdRenew backup restore etcdLost etcdServer etcdReset',
+  }),
+  'kubeadm-random': scenarioOf({ servers: 1, steps: 'create random' }),
+  'kubeadm-ubuntu': scenarioOf({ servers: 1, steps: 'ubuntu again verify registry patch upgrade' }),
+  'kubeadm-access': scenarioOf({
+    servers: 1,
+    steps: 'authorities create again chain person groups faults certificates backup move chain',
+  }),
+  'kubeadm-access-ha': scenarioOf({ servers: 3, steps: 'authorities create chain zones' }),
+  'kubeadm-adopted': scenarioOf({ servers: 1, steps: 'plain adopt upgradePackages again backup restore' }),
+  'kubeadm-sources': scenarioOf({ servers: 1, steps: 'external mirror packages chart release' }),
+  'kubeadm-apply': scenarioOf({
+    servers: 3,
+    steps: 'applyCreate applyMarks applyAddons applyUpgrade applyPrune applyServer applyDead',
+  }),
+  'kubeadm-ha': scenarioOf({
+    servers: 3,
+    steps:
+      'check killed again check failover lostQuorum upgrade settings badFlags damagedMember deadApi replace backup restore hungKubelet shrink reset',
+  }),
+  'kubeadm-earlier': scenarioOf({ servers: 3, steps: earlierSteps.join(' ') }),
+  'kubeadm-effects': effectsScenario,
+  'kubeadm-objects': objectsScenario(false),
+  'kubeadm-losses': kubeadmLosses,
+  'kubeadm-offsite': offsiteScenario('kubeadm'),
+}

@@ -1,0 +1,26 @@
+import type { Lab } from '../../lab/lab.js'
+import { options } from '../driver/options.js'
+import type { Scenario } from '../driver/scenario.js'
+import { demo, nestedSteps } from './nested.js'
+import { nodeSteps } from './node.js'
+
+const vm = options.kvm ? 'kvm' : 'emulated'
+const open = (lab: Lab) => lab
+
+export const vmScenarios = {
+  'vm-k3s': {
+    lab: { vm, nodes: 2, servers: 1, k3s: options.k3s },
+    open,
+    steps: nodeSteps('k3s'),
+  },
+  'vm-kubeadm': {
+    lab: { vm, nodes: 2, servers: 1, kubeadm: true, k3s: '' },
+    open,
+    steps: nodeSteps('kubeadm', options['cri-dockerd']),
+  },
+  'vm-nested': {
+    lab: { vm, nodes: 1, servers: 0, k3s: '' },
+    open,
+    steps: { ...nestedSteps, ...(options.kvm ? { demo } : {}) },
+  },
+} satisfies Record<string, Scenario>
