@@ -1,10 +1,9 @@
 import { gunzipSync, gzipSync } from 'node:zlib'
-import { sha256, tarOfTexts } from 'tsplay/kit'
+import { filesOfTar, sha256, tarOfTexts } from 'tsplay/kit'
 
 /** The files of a chart, by their paths in it. */
 export type ChartFiles = ReadonlyMap<string, Buffer>
 
-const block = 512
 /** Helm's own limit for an unpacked chart. */
 const maxOutputLength = 100 * 2 ** 20
 
@@ -21,19 +20,9 @@ export const packChart = (files: ChartFiles): Buffer =>
 /** Reads a `.tgz` archive, whose files are all in one directory. @throws Error */
 export function unpackChart(archive: Buffer): ChartFiles {
   const tar = gunzipSync(archive, { maxOutputLength })
-  const files = new Map<string, Buffer>()
-  let longName: string | undefined
-  for (let at = 0; tar[at]; ) {
-    const field = (from: number, length: number): string =>
-      tar.toString('utf8', at + from, at + from + length).split('\0')[0]!
-    const [type, size] = [field(156, 1), Math.abs(Number.parseInt(field(124, 12), 8))]
-    const content = tar.subarray(at + block, at + block + size)
-    const path = longName ?? [field(345, 155), field(0, 100)].filter(Boolean).join('/')
-    if (type === '0' || type === '') files.set(path.replace(/^[^/]*\//, ''), content)
-    longName = type === 'L' ? field(block, size) : undefined
-    if (type === 'x') longName = /^\d+ path=(.*)$/m.exec(String(content))?.[1]
-    at += block * (1 + Math.ceil(size / block))
-  }
+  const files = new Map(
+    [...filesOfTar(tar)].map(([path, content]) => [path.replace(/^[^/]*\//, ''), content]),
+  )
   if (!files.has('Chart.yaml')) throw new Error('it has no Chart.yaml')
   return files
 }
