@@ -7,7 +7,10 @@ import { fromSqlite, toSqlite } from '../../lab/k3s/src/store/sqlite-file.js'
 import { temporaryFolder } from '../../support/playbook.js'
 
 const scripts = resolve(import.meta.dirname, '../../../roles/k3s_sqlite/files')
-const hasPrograms = ['sqlite3', 'python3'].every((name) => spawnSync(name, ['--version']).status === 0)
+/** The scripts run on Linux hosts. macOS lacks `timeout`, and its `mv` has neither `--version` nor `-T`. */
+const hasPrograms = ['sqlite3', 'python3', 'timeout', 'mv'].every(
+  (name) => spawnSync(name, ['--version']).status === 0,
+)
 const query = (file: string, sql: string) => execFileSync('sqlite3', [file, sql], { encoding: 'utf8' }).trim()
 const old = ['1700000001', '1700000002'].map((time) => `scheduled-${time}-v1.34.1+k3s1`)
 

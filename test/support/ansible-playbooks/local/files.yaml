@@ -24,9 +24,11 @@
     - { find: { paths: "{{ dir }}/tree", file_type: directory, contains: nothing }, register: found }
     - { shell: "cd {{ dir }} && stat -c %a outside shared copied copied/run out empty", register: modes }
     - { shell: "cd {{ dir }} && cat plain section real.ini kept.ini json && echo && ls into", register: texts }
+    - { command: id -u, register: uid }
     - assert:
         that:
-          - modes.stdout_lines == ['755', '755', '711', '750', '751', '600']
+          # tar applies the umask, except for root.
+          - modes.stdout_lines == ['755', '755', '711', '750', '751' if uid.stdout == '0' else '700', '600']
           - texts.stdout_lines[:6] == ['a', 'a', '[s]', 'k = 1', '[s]', 'k = 1']
           - texts.stdout_lines[6:] == [{'a':[1, 'é']} | to_json, 'given.txt', 'list']
           - json.mode == '02644' and post is not changed and found.matched == 1
