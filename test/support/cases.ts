@@ -13,10 +13,12 @@ import {
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { promisify } from 'node:util'
+import { it, TestRunner } from 'vitest'
 import { parse } from 'yaml'
 import { phraseTexts } from '../../runner/changes.js'
 import type { AnyModule, Change, Controller, ResultFields } from '../../runner/modules/kit/module.js'
 import { type LocalHost, localHost } from './local-host.js'
+import { needsTools, pathOf } from './tools.js'
 
 /**
  * A test case from test/cases/<module>/*.yaml. In strings, `$DIR` is the case's directory on the host, `$HOST` is the host
@@ -56,17 +58,38 @@ export interface Case {
   readonly second_run?: 'unchanged' | 'changed' | 'skip'
 }
 
-/** Returns the shells that scripts must support. Each `argv` expects the script's path as a further argument. */
-export function shells(): { name: string; argv: string[]; env: NodeJS.ProcessEnv; close(): void }[] {
+interface Shell {
+  readonly name: string
+  /** It expects the script's path as a further argument. */
+  readonly argv: string[]
+  readonly env: NodeJS.ProcessEnv
+  close(): void
+}
+
+const plainShell = (name: string): Shell => ({ name, argv: [name], env: process.env, close() {} })
+
+/** With busybox, scripts find only its own programs. */
+function busyboxShell(path: string): Shell {
   const folder = mkdtempSync(join(tmpdir(), 'tsplay-busybox-'))
-  execFileSync('busybox', ['--install', '-s', folder])
+  execFileSync(path, ['--install', '-s', folder])
   const close = () => rmSync(folder, { recursive: true, force: true })
-  const noop = () => undefined
-  return [
-    { name: 'dash', argv: ['dash'], env: process.env, close: noop },
-    { name: 'bash', argv: ['bash'], env: process.env, close: noop },
-    { name: 'busybox', argv: ['busybox', 'ash'], env: { ...process.env, PATH: folder }, close },
-  ].map((shell) => ({ ...shell, argv: shell.name === 'busybox' ? ['/usr/bin/busybox', 'ash'] : shell.argv }))
+  return { name: 'busybox', argv: [path, 'ash'], env: { ...process.env, PATH: folder }, close }
+}
+
+/** Returns the installed ones of the shells that scripts must support. Each missing one gives a skipped test. */
+export function shells(): Shell[] {
+  return ['dash', 'bash', 'busybox'].flatMap((name) => {
+    const path = pathOf(name)
+    if (path) return name === 'busybox' ? busyboxShell(path) : plainShell(name)
+    if (!TestRunner.getCurrentTest()) it.skip(`the tests under ${name}`)
+    return []
+  })
+}
+
+/** Returns one of the shells. If it is missing, the tests of the current `describe` are skipped. */
+export function shellNamed(available: readonly Shell[], name: string): Shell {
+  needsTools(name)
+  return available.find((shell) => shell.name === name) ?? plainShell(name)
 }
 
 /** Reads all case files under a directory. Each subdirectory is named after its module. */

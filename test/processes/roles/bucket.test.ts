@@ -1,4 +1,3 @@
-import { execFileSync } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, symlinkSync } from 'node:fs'
 import { createServer } from 'node:https'
@@ -8,9 +7,10 @@ import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { shellNames } from '../../lab/modules/shells.js'
 import { selfSigned } from '../../real/kubeadm/oci.js'
-import { localController, runModule, shells } from '../../support/cases.js'
+import { localController, runModule, shellNamed, shells } from '../../support/cases.js'
 import { findModule } from '../../support/library.js'
 import { localHost } from '../../support/local-host.js'
+import { needsTools, pathOf } from '../../support/tools.js'
 
 // These cases test both clients, with TLS. The scenario offsite-etcd has a real S3 server, which checks the signatures.
 const dir = mkdtempSync(join(tmpdir(), 'tsplay-bucket-'))
@@ -44,10 +44,11 @@ const settings = {
 function pathWith(...programs: string[]): string {
   const bin = mkdtempSync(join(dir, 'bin'))
   for (const name of ['base64', 'cat', 'head', 'mv', 'rm', ...programs])
-    symlinkSync(execFileSync('which', [name], { encoding: 'utf8' }).trim(), join(bin, name))
+    symlinkSync(pathOf(name) ?? name, join(bin, name))
   return bin
 }
 
+needsTools('curl')
 const available = shells()
 afterAll(() => {
   for (const shell of available) shell.close()
@@ -60,16 +61,8 @@ describe.each(shellNames)('under %s', (shell) => {
     ['with curl', pathWith('curl')],
     ['without curl', pathWith()],
   ])('%s', (_, PATH) => {
-    const { argv, env } = available.find(({ name }) => name === shell)!
-    const host = localHost(
-      [
-        'env',
-        `PATH=${PATH}`,
-        execFileSync('which', [argv[0]!], { encoding: 'utf8', env }).trim(),
-        ...argv.slice(1),
-      ],
-      env,
-    )
+    const { argv, env } = shellNamed(available, shell)
+    const host = localHost(['env', `PATH=${PATH}`, pathOf(argv[0]!) ?? shell, ...argv.slice(1)], env)
     const run = async (module: string, more: object, args: object = {}) =>
       (
         await runModule(

@@ -13,6 +13,7 @@ import { fileURLToPath } from 'node:url'
 import { afterAll, describe, expect, test } from 'vitest'
 import { shells } from '../../support/cases.js'
 import { temporaryFolder } from '../../support/playbook.js'
+import { needsTools } from '../../support/tools.js'
 
 const script = fileURLToPath(new URL('../../../roles/k3s_restore/files/reset-etcd.sh', import.meta.url))
 
@@ -78,6 +79,7 @@ describe.each(shells())('reset-etcd.sh under $name', ({ argv, env, close }) => {
   })
 
   test('restores a plain or compressed local snapshot', () => {
+    needsTools('zip', 'unzip')
     const plain = run(['file', 'DIR/plain'])
     expect(plain.words).toMatch(/ --etcd-s3=false --cluster-reset-restore-path=\/plain$/)
     const packed = run(['file', 'DIR/packed.zip'])
@@ -86,6 +88,7 @@ describe.each(shells())('reset-etcd.sh under $name', ({ argv, env, close }) => {
   })
 
   test('restores a compressed snapshot on a host without unzip', () => {
+    needsTools('zip', 'unzip')
     const programs = temporaryFolder({})
     for (const name of ['cat', 'grep', 'gzip', 'ln', 'mkdir', 'mktemp', 'rm', 'sh', 'tail'])
       symlinkSync(`/bin/${name}`, join(programs, name))

@@ -11,6 +11,7 @@ import { openPodDisk } from '../../../runner/app/shard-job/pod-disk.js'
 import type { PodRequest } from '../../../runner/app/shard-job/request.js'
 import { restrictDisk } from '../../../runner/disk.js'
 import { runInFolder, temporaryFolder } from '../../support/playbook.js'
+import { needsTools } from '../../support/tools.js'
 
 const server = createServer((request, response) => request.pipe(response))
 beforeAll(() => once(server.listen(0, '127.0.0.1'), 'listening'))
@@ -170,6 +171,7 @@ async function compare(tasks: readonly string[], sent: readonly string[] = []) {
 }
 
 it('a task that uses an unsent file fails and suggests --send', async () => {
+  needsTools('curl')
   const { local, pod } = await compare(unsent)
   expect(local.filter(({ results }) => results[0]?.[0] === 'failed')).toEqual([])
   for (const { task, results, files } of pod) {

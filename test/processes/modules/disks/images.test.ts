@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { afterAll, beforeEach, describe, expect, test } from 'vitest'
 import { findModule } from '../../../../runner/modules/registry.js'
 import { shellNames } from '../../../lab/modules/shells.js'
-import { runModule, shells } from '../../../support/cases.js'
+import { runModule, shellNamed, shells } from '../../../support/cases.js'
 import { localHost } from '../../../support/local-host.js'
 
 const root = mkdtempSync(join(tmpdir(), 'tsplay-disks-'))
@@ -25,7 +25,7 @@ function sh(command: string): string {
 const blkid = (field: string) => sh(`blkid -p -o value -s ${field} "$1" || :`)
 
 function runnerFor(shell: string) {
-  const host = localHost(available.find(({ name }) => name === shell)!.argv, env)
+  const host = localHost(shellNamed(available, shell).argv, env)
   const run = (module: string, args: object, apply = true) =>
     runModule(
       findModule(`community.general.${module}`)!,

@@ -5,6 +5,7 @@ import type { AddressInfo } from 'node:net'
 import { join, resolve } from 'node:path'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { play, runInFolder, temporaryFolder } from '../../../support/playbook.js'
+import { needsTools } from '../../../support/tools.js'
 
 const playbooks = resolve(import.meta.dirname, '../../../support/ansible-playbooks/local')
 const yesterday = Date.now() - 86_400_000
@@ -25,6 +26,7 @@ function useStrictUmask(): void {
 
 /** Each playbook asserts its own results, and passes with ansible-playbook 2.19. */
 test.each(readdirSync(playbooks).filter((name) => name.endsWith('.yaml')))('%s passes', async (name) => {
+  if (readFileSync(join(playbooks, name), 'utf8').includes('{{ url }}')) needsTools('curl')
   useStrictUmask()
   const variables = `dir=${temporaryFolder()} url=http://127.0.0.1:${(web.address() as AddressInfo).port}`
   const args = ['-i', 'node,', '-c', 'local', '-e', variables, join(playbooks, name)]

@@ -22,6 +22,9 @@ import { Secret } from '../../../../runner/secrets/secret.js'
 import { issue } from '../../../lab/k3s/src/pki/issue.js'
 import { localController, runModule, shells } from '../../../support/cases.js'
 import { localHost } from '../../../support/local-host.js'
+import { needsTools } from '../../../support/tools.js'
+
+needsTools('curl')
 
 const dir = mkdtempSync(join(tmpdir(), 'tsplay-web-'))
 const bytes = Buffer.from('a\0b\nc')
@@ -156,6 +159,7 @@ test.each(['host', 'controller'])('via the %s: a failed download keeps the old f
 })
 
 describe('without curl', () => {
+  needsTools('busybox', 'wget')
   const tools = join(dir, 'tools')
   const [busybox] = shells().filter(({ name }) => name === 'busybox')
   const env = { ...process.env, PATH: tools }
@@ -166,7 +170,7 @@ describe('without curl', () => {
     for (const name of readdirSync('/usr/bin'))
       if (name !== 'curl') symlinkSync(`/usr/bin/${name}`, join(tools, name))
   })
-  afterAll(() => busybox!.close())
+  afterAll(() => busybox?.close())
 
   test.each([
     ['wget', gnuHost],

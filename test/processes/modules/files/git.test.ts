@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { git } from '../../../../runner/modules/files/git.js'
 import { shellNames } from '../../../lab/modules/shells.js'
-import { runModule, shells } from '../../../support/cases.js'
+import { runModule, shellNamed, shells } from '../../../support/cases.js'
 import { localHost } from '../../../support/local-host.js'
 
 const root = mkdtempSync(join(tmpdir(), 'tsplay-git-'))
@@ -42,7 +42,7 @@ afterAll(() => {
 })
 
 describe.each(shellNames)('under %s', (name) => {
-  const shell = available.find((one) => one.name === name)!
+  const shell = shellNamed(available, name)
   const tools = mkdtempSync(join(root, 'bin-'))
   symlinkSync('/usr/bin/git', join(tools, 'git'))
   const host = localHost(shell.argv, { ...env, PATH: `${tools}:${shell.env.PATH}` })

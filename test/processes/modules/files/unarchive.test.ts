@@ -20,6 +20,7 @@ import { readTar } from '../../../../runner/modules/files/archive/manifest.js'
 import { unarchive } from '../../../../runner/modules/files/unarchive.js'
 import { localController, runModule } from '../../../support/cases.js'
 import { localHost } from '../../../support/local-host.js'
+import { needsTools } from '../../../support/tools.js'
 
 const dir = mkdtempSync(join(tmpdir(), 'tsplay-unarchive-'))
 const dest = join(dir, 'dest')
@@ -53,7 +54,8 @@ test.each([
     () => ({ src: `http://127.0.0.1:${(server.address() as AddressInfo).port}/x`, remote_src: true }),
   ],
   ['a format that only the host can read', () => ({ src: 'tool.tar.xz' })],
-])('unpacking %s is idempotent without creates, and leaves no temporary files', async (_name, args) => {
+])('unpacking %s is idempotent without creates, and leaves no temporary files', async (name, args) => {
+  if (name === 'a URL') needsTools('curl')
   expect(await unpack(args())).not.toHaveProperty('changed')
   expect(existsSync(join(dest, 'tool/run'))).toBe(true)
   expect(await unpack(args())).toMatchObject({ changed: false })

@@ -8,7 +8,7 @@ import { requirementsOf } from '../../../../runner/modules/packages/lib/pip.js'
 import { pip } from '../../../../runner/modules/packages/pip.js'
 import { shellNames } from '../../../lab/modules/shells.js'
 import { isSlow } from '../../../slow.js'
-import { runModule, shells } from '../../../support/cases.js'
+import { runModule, shellNamed, shells } from '../../../support/cases.js'
 import { localHost } from '../../../support/local-host.js'
 
 test.each([
@@ -58,7 +58,7 @@ afterAll(() => {
 })
 
 describe.each(shellNames)('under %s', (name) => {
-  const { argv, env } = available.find((shell) => shell.name === name)!
+  const { argv, env } = shellNamed(available, name)
   const virtualenv = join(root, `it's ${name}`)
   const host = localHost(argv, { ...env, PATH: `${env.PATH}:${process.env.PATH}` })
   const runPip = (args: object, apply = false) =>

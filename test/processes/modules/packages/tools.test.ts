@@ -5,7 +5,7 @@ import { afterAll, describe, expect, test } from 'vitest'
 import { npm } from '../../../../runner/modules/packages/npm.js'
 import { readRepos, zypperRepository } from '../../../../runner/modules/packages/zypper-repository.js'
 import { shellNames } from '../../../lab/modules/shells.js'
-import { runModule, shells } from '../../../support/cases.js'
+import { runModule, shellNamed, shells } from '../../../support/cases.js'
 import { localHost } from '../../../support/local-host.js'
 
 /** Stubs that log their arguments to a file. */
@@ -28,7 +28,7 @@ afterAll(() => {
 })
 
 describe.each(shellNames)('under %s', (name) => {
-  const { argv, env } = available.find((shell) => shell.name === name)!
+  const { argv, env } = shellNamed(available, name)
   const STATE = join(root, `in ${name}`)
   mkdirSync(STATE)
   const context = {

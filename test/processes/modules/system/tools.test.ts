@@ -5,7 +5,7 @@ import { afterAll, describe, expect, test } from 'vitest'
 import { findModule } from '../../../../runner/modules/registry.js'
 import { readCapabilities } from '../../../../runner/modules/system/capabilities.js'
 import { shellNames } from '../../../lab/modules/shells.js'
-import { runModule, shells } from '../../../support/cases.js'
+import { runModule, shellNamed, shells } from '../../../support/cases.js'
 import { localHost } from '../../../support/local-host.js'
 
 /** Stubs for tools that may be missing or would modify this machine. Each keeps its state in a file under $STATE. */
@@ -35,7 +35,7 @@ afterAll(() => {
 })
 
 describe.each(shellNames)('under %s', (name) => {
-  const { argv, env } = available.find((shell) => shell.name === name)!
+  const { argv, env } = shellNamed(available, name)
   const STATE = join(root, name)
   mkdirSync(STATE)
   const context = {

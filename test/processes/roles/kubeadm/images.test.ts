@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { shellNames } from '../../../lab/modules/shells.js'
-import { localController, runModule, shells } from '../../../support/cases.js'
+import { localController, runModule, shellNamed, shells } from '../../../support/cases.js'
 import { findModule } from '../../../support/library.js'
 import { localHost } from '../../../support/local-host.js'
 import { temporaryFolder } from '../../../support/playbook.js'
@@ -15,7 +15,7 @@ afterAll(() => {
 })
 
 describe.each(shellNames)('kubeadm_images under %s', (shell) => {
-  const { argv, env } = available.find(({ name }) => name === shell)!
+  const { argv, env } = shellNamed(available, shell)
 
   /** `ctr` runs the script, and then appends the archive to the file `imported`. */
   function setUp(script: string) {

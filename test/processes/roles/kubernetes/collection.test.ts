@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterAll, beforeEach, describe, expect, test } from 'vitest'
 import { readDefinitions } from '../../../../roles/kube_modules/lib/definitions.js'
 import { shellNames } from '../../../lab/modules/shells.js'
-import { localController, runModule, shells } from '../../../support/cases.js'
+import { localController, runModule, shellNamed, shells } from '../../../support/cases.js'
 import { findModule } from '../../../support/library.js'
 import { localHost } from '../../../support/local-host.js'
 
@@ -31,7 +31,7 @@ afterAll(() => {
 const shop = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'shop' } }
 
 describe.each(shellNames)('under %s', (name) => {
-  const { argv, env } = available.find((shell) => shell.name === name)!
+  const { argv, env } = shellNamed(available, name)
   const STATE = join(root, `in ${name}`)
   const set = (file: string, value: unknown) => writeFileSync(join(STATE, file), `${JSON.stringify(value)}\n`)
   const log = () => readFileSync(join(STATE, 'log'), 'utf8')

@@ -5,6 +5,7 @@ import { k8sManifest } from '../../../../roles/kube_modules/library/k8s_manifest
 import { k8sNode } from '../../../../roles/kube_modules/library/k8s_node.js'
 import { localHost } from '../../../support/local-host.js'
 import { temporaryFolder } from '../../../support/playbook.js'
+import { needsTools } from '../../../support/tools.js'
 
 /** A fake kubectl that fails once per line of the file `fails`, and then succeeds. */
 const kubectl = `#!/bin/sh
@@ -25,6 +26,7 @@ const leaderChangedError = 'Error from server: etcdserver: leader changed\n'
 const definition = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' }, data: { it: "isn't\\n" } }
 
 describe.each([['dash'], ['bash'], ['busybox ash']])('during an etcd leader election, in %s', (shell) => {
+  needsTools(shell.split(' ')[0]!)
   const setUpKubectl = (fails: string) => {
     const folder = temporaryFolder({ kubectl, fails })
     chmodSync(join(folder, 'kubectl'), 0o755)

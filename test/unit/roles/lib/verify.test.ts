@@ -5,6 +5,7 @@ import { promisify } from 'node:util'
 import { describe, expect, it } from 'vitest'
 import { k3sPorts } from '../../../../roles/k3s_cluster/functions/ports.js'
 import { kubeVerifyModule } from '../../../../roles/kube_verify/library/kube_verify.js'
+import { needsTools } from '../../../support/tools.js'
 
 const node = (name: string, address: string, ready = 'True') => ({
   kind: 'Node',
@@ -117,6 +118,7 @@ describe('the result', () => {
 })
 
 it('the client script reports the requests that fail', async () => {
+  needsTools('busybox')
   const httpServer = createServer(({ url }, response) => response.end(url === '/' ? 's1' : ''))
   await new Promise<void>((done) => httpServer.listen(0, '127.0.0.1', done))
   const serverUrl = `http://127.0.0.1:${(httpServer.address() as AddressInfo).port}/`

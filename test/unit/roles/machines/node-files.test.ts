@@ -14,7 +14,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { shellNames } from '../../../lab/modules/shells.js'
-import { localController, runModule, shells } from '../../../support/cases.js'
+import { localController, runModule, shellNamed, shells } from '../../../support/cases.js'
 import { findModule } from '../../../support/library.js'
 import { localHost } from '../../../support/local-host.js'
 
@@ -33,7 +33,7 @@ afterAll(() => {
 })
 
 describe.each(shellNames)('under %s', (shell) => {
-  const { argv, env } = available.find(({ name }) => name === shell)!
+  const { argv, env } = shellNamed(available, shell)
   const run = async (module: string, args: object) =>
     (
       await runModule(

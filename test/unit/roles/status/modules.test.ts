@@ -5,7 +5,7 @@ import { afterAll, describe, expect, it } from 'vitest'
 import { sectionsOf } from '../../../../roles/kube_bundle/lib/collect.js'
 import type { Secret } from '../../../../runner/secrets/secret.js'
 import { shellNames } from '../../../lab/modules/shells.js'
-import { localController, runModule, shells } from '../../../support/cases.js'
+import { localController, runModule, shellNamed, shells } from '../../../support/cases.js'
 import { findModule } from '../../../support/library.js'
 import { localHost } from '../../../support/local-host.js'
 
@@ -30,7 +30,7 @@ afterAll(() => {
 })
 
 describe.each(shellNames)('under %s', (shell) => {
-  const { argv, env } = available.find(({ name }) => name === shell)!
+  const { argv, env } = shellNamed(available, shell)
   const target = () => ({ host: localHost(argv, env), controller: localController(dir) })
   const run = (module: string, args: object) => runModule(findModule(module)!, args, target(), true)
   const etcd = { distribution: 'k3s', kubectl, pki: dir, datastore: dir }
