@@ -1,3 +1,13 @@
+name: Nightly
+
+on:
+  schedule:
+    - cron: '17 2 * * *'
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
 jobs:
   slow:
     name: ${{ matrix.script }}, with the slow tests
