@@ -192,7 +192,7 @@ export class Cluster {
       'SIGKILL',
       `${playbook} ended early:\n${Buffer.concat(output).subarray(-3000)}`,
     )
-    await this.sh(host, 'pkill -9 -x kubeadm')
+    await this.sh(host, "timeout 60 sh -c 'until pkill -9 -x kubeadm; do sleep 0.2; done'")
   }
 
   addressOf(host: string): string {

@@ -1,7 +1,6 @@
-import assert from 'node:assert/strict'
 import { latestBackup } from '../shared/backups.js'
 import type { LossyCluster } from './cluster.js'
-import { diagnosis, follow, recover } from './remedies.js'
+import { diagnosis, recover } from './remedies.js'
 
 /** All servers of kubeadm are replaced, and the restore is killed while it creates its temporary cluster. */
 export async function interruptedRestore(cluster: LossyCluster): Promise<void> {
@@ -9,7 +8,7 @@ export async function interruptedRestore(cluster: LossyCluster): Promise<void> {
   const { servers } = cluster
   await cluster.cut(servers)
   await cluster.substitute(servers)
-  const { steps, hosts } = await diagnosis(cluster, 'servers-lost')
+  await diagnosis(cluster, 'servers-lost')
   const state = '/etc/kubernetes/tsplay/state'
   await cluster.kill(
     'restore',
@@ -18,7 +17,12 @@ export async function interruptedRestore(cluster: LossyCluster): Promise<void> {
     /^begun join$/m,
     `backup=${latestBackup(cluster)}`,
   )
+}
+
+/** Only the same restore may go on with the temporary cluster. */
+export async function resumedRestore(cluster: LossyCluster): Promise<void> {
   await diagnosis(cluster, 'restore')
   await cluster.failsWith('restore', 'cluster', '--limit=server')
-  assert.deepEqual(await recover(cluster, await follow(cluster, steps, hosts)), ['restore', 'cluster'])
+  await cluster.tsplay(['restore', latestBackup(cluster)])
+  await recover(cluster, ['restore'])
 }

@@ -3,7 +3,7 @@ import { isolateNetwork } from '../../lab/network.js'
 import { options } from '../driver/options.js'
 import type { Scenario } from '../driver/scenario.js'
 import { LossyCluster } from './cluster.js'
-import { interruptedRestore } from './interrupted.js'
+import { interruptedRestore, resumedRestore } from './interrupted.js'
 import { recover } from './remedies.js'
 import { lossCases } from './table.js'
 import { refusesSecondCluster, whileClientWrites, withoutEachServer } from './without-server.js'
@@ -18,6 +18,7 @@ const steps: Scenario<LossyCluster>['steps'] = {
   withoutEachServer,
   refusesSecondCluster,
   interruptedRestore,
+  resumedRestore,
   recover: async (cluster) => void (await recover(cluster)),
 }
 
@@ -39,5 +40,12 @@ export const k3sLosses: Scenario<LossyCluster> = {
 export const kubeadmLosses: Scenario<LossyCluster> = {
   ...shared,
   lab: { nodes: 8, servers: 6, kubeadm: true, k3s: '' },
-  order: ['create', 'agent-reinstalled', 'first-reinstalled', 'refusesSecondCluster', 'interruptedRestore'],
+  order: [
+    'create',
+    'agent-reinstalled',
+    'first-reinstalled',
+    'refusesSecondCluster',
+    'interruptedRestore',
+    'resumedRestore',
+  ],
 }
