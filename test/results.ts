@@ -95,10 +95,9 @@ export function describeFailure({ name, message }: Failure): string {
 }
 
 /** Formats the 15 slowest files. A duration runs from the start of the first test to the end of the last. */
-export function describeSlowest(results: readonly Results[]): string {
-  return results
-    .flatMap(({ durations }) => durations)
-    .sort((a, b) => b.seconds - a.seconds)
+export function describeSlowest({ durations }: Results): string {
+  return durations
+    .toSorted((a, b) => b.seconds - a.seconds)
     .slice(0, 15)
     .map(({ path, seconds }) => `${seconds.toFixed(0).padStart(6)} s  ${path}`)
     .join('\n')

@@ -107,7 +107,7 @@ async function runTier(stages: readonly Stage[]): Promise<void> {
     const result = stage.project === 'lab' && missing.length > 0 ? withoutLab(missing) : await runStage(stage)
     const seconds = Math.round((Date.now() - start) / 1000)
     if (!stage.arguments && result.durations.length > 0)
-      console.log(`\n${stage.project} took ${seconds} s. The slowest files:\n${describeSlowest([result])}`)
+      console.log(`\n${stage.project} took ${seconds} s. The slowest files:\n${describeSlowest(result)}`)
     results.push(result)
   }
   const passed = results.reduce((total, each) => total + each.passed, 0)

@@ -1,5 +1,5 @@
-import { spawnSync } from 'node:child_process'
 import { it } from 'vitest'
+import { pathOf } from '../support/tools.js'
 import { chosenScenarios, options } from './driver/options.js'
 import { describeScenario, type Scenario } from './driver/scenario.js'
 import { k3sScenarios } from './k3s/scenarios.js'
@@ -25,7 +25,7 @@ const isGiven: Record<Need, boolean> = {
   k3s: options.k3s !== '',
   network: options.k3s !== '' || options.flannel !== '',
   earlier: options.earlier !== '',
-  tofu: spawnSync('tofu', ['version']).status === 0,
+  tofu: pathOf('tofu') !== undefined,
 }
 
 for (const name of options.all ? Object.keys(registry) : chosenScenarios) {

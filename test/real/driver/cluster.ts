@@ -246,9 +246,7 @@ export class Cluster {
     return this.run(this.argumentsOf(playbook, words), { cwd: this.build.root, exitCodes: [2] })
   }
 
-  /** A host that is off has no times. */
   private stateChangeTimes(): Promise<string[]> {
-    const script = 'systemctl show -P StateChangeTimestampMonotonic k3s k3s-agent kubelet'
-    return Promise.all(this.hosts.map((host) => this.sh(host, script).catch(() => '')))
+    return this.onAll('systemctl show -P StateChangeTimestampMonotonic k3s k3s-agent kubelet')
   }
 }

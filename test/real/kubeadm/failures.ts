@@ -39,7 +39,7 @@ export async function failover(cluster: Cluster): Promise<void> {
   await cluster.play('scale', `--limit=!${holder}`)
   assert.match(await cluster.kubectl('get node agent-2', other), / Ready /)
   if (cluster.vars.distribution === 'kubeadm')
-    await cluster.refuses(['member-down', holder], 'reboot', `--limit=${other}`, 'kubeadm_timeout=10')
+    await cluster.failsWith(['member-down', holder], 'reboot', `--limit=${other}`, 'kubeadm_timeout=10')
   await lab.boot(holder)
   await eventually(() =>
     cluster.kubectl('get nodes --server=https://127.0.0.1:6443 --tls-server-name=kubernetes', holder),
