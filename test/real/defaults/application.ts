@@ -4,8 +4,8 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { k3sHosts } from '../../lab/k3s/hosts.js'
 import { eventually } from '../driver/eventually.js'
-import { busybox } from '../k3s/canaries.js'
 import type { ExampleCluster } from '../k3s/example.js'
+import { busybox } from '../shared/canaries.js'
 
 export const note = 'must-survive'
 

@@ -33,7 +33,7 @@ export async function installRustTools(lab: Lab, hosts: readonly string[]): Prom
 export async function createWithRustTools(cluster: ExampleCluster): Promise<void> {
   cluster.set({ ansible_become_password: password })
   await cluster.play('cluster')
-  assert.match(await cluster.play('cluster'), /^no changes on /m)
+  await cluster.changesNothing('cluster')
   await eventually(() => cluster.play('status', 'strict=true'))
   await assert.rejects(
     cluster.play('status', 'ansible_become_user=missing'),

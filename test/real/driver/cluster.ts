@@ -8,16 +8,8 @@ import { k3sHosts } from '../../lab/k3s/hosts.js'
 import type { Lab } from '../../lab/lab.js'
 import { waitFor } from '../../lab/run.js'
 import { type Group, placeHosts, readCluster } from './inventory.js'
-import {
-  type Build,
-  expectProblem,
-  logRun,
-  type Outcome,
-  oneLine,
-  type Refusal,
-  runTsplay,
-  testedBuild,
-} from './program.js'
+import { type Build, logRun, type Outcome, oneLine, runTsplay, testedBuild } from './program.js'
+import { expectProblem, type Refusal, type Report, readReport } from './report.js'
 
 export const isKubeadm = ({ vars }: Pick<Cluster, 'vars'>): boolean => vars.distribution === 'kubeadm'
 
@@ -151,6 +143,15 @@ export class Cluster {
     return (await this.run(this.argumentsOf(playbook, words), { cwd: this.build.root })).output
   }
 
+  /** Runs a playbook, asserts success and returns its results. */
+  async report(playbook: string, ...words: string[]): Promise<Report> {
+    return readReport(await this.play(playbook, ...words, '--output=jsonl'))
+  }
+
+  async changesNothing(playbook: string, ...words: string[]): Promise<void> {
+    assert.deepEqual((await this.report(playbook, ...words)).changes, [])
+  }
+
   /** Runs a playbook, asserts failure and returns the output as a single line. */
   async expectFailure(playbook: string, ...words: string[]): Promise<string> {
     return oneLine((await this.fail(playbook, words)).output)
@@ -158,7 +159,8 @@ export class Cluster {
 
   /** Asserts that a playbook fails with this problem. */
   async failsWith(refusal: Refusal, playbook: string, ...words: string[]): Promise<void> {
-    expectProblem((await this.fail(playbook, [...words, '--output=jsonl'])).stdout, refusal)
+    const { stdout } = await this.fail(playbook, [...words, '--output=jsonl'])
+    expectProblem(readReport(stdout).problems, refusal)
   }
 
   /** Asserts that a playbook fails with this problem, and that it stops or starts no node. */

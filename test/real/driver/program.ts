@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict'
 import { appendFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import type { RunEvent, ShownProblem } from '../../../runner/events.js'
 import { run } from '../../lab/run.js'
 import { options } from './options.js'
 
@@ -57,26 +56,3 @@ export async function runTsplay(words: readonly string[], call: Call): Promise<O
 }
 
 export const oneLine = (text: string): string => text.replace(/\s+/g, ' ')
-
-/** The code of a problem, with the names that the problem must mention. */
-export type Refusal = string | readonly [code: string, ...names: string[]]
-
-function problemsIn(jsonl: string): ShownProblem[] {
-  return jsonl
-    .split('\n')
-    .filter((line) => line.startsWith('{'))
-    .map((line): RunEvent => JSON.parse(line))
-    .flatMap((event) => (event.type === 'host_finished' && !event.result.ignored ? event.result.items : []))
-    .flatMap((item) => item.problems ?? [])
-}
-
-/** Asserts that the output of `--output jsonl` has the problem. */
-export function expectProblem(jsonl: string, refusal: Refusal): void {
-  const [code, ...names] = [refusal].flat()
-  const problems = problemsIn(jsonl)
-  const text = JSON.stringify(problems.filter((problem) => problem.code === code))
-  assert.ok(
-    text !== '[]' && names.every((name) => text.includes(name)),
-    `expected the problem ${[code, ...names].join(', ')}, but found ${JSON.stringify(problems)}`,
-  )
-}

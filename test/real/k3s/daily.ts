@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { eventually } from '../driver/eventually.js'
-import { busybox, isRealK3s } from './canaries.js'
+import { busybox, runsContainers } from '../shared/canaries.js'
 import type { ExampleCluster } from './example.js'
 import { leftovers } from './leftovers.js'
 
@@ -13,7 +13,7 @@ export async function pools(cluster: ExampleCluster): Promise<void> {
   assert.match(await cluster.play('upgrade'), /so this host is skipped/)
   cluster.set({ cluster_pool_sizes: { [pool]: 1 } })
   await cluster.lab.cut(spare)
-  assert.match(await cluster.play('cluster'), /^no changes on /m)
+  await cluster.changesNothing('cluster')
   assert.doesNotMatch(await cluster.play('status'), new RegExp(`${spare}: `))
   await cluster.lab.boot(spare)
   await cluster.play('stop')
@@ -26,7 +26,7 @@ export async function pools(cluster: ExampleCluster): Promise<void> {
   })
   await cluster.play('scale')
   assert.match(await cluster.kubectl(`get node ${spare}`), / Ready +worker /)
-  assert.match(await cluster.play('scale'), /^no changes on /m)
+  await cluster.changesNothing('scale')
 }
 
 /** Writes hooks that log their calls to /var/tmp/hooks, and returns the variables that enable them. */
@@ -121,7 +121,7 @@ spec:
 /** Creates a cluster without flannel, and checks that a network plugin in `cluster_manifests` makes it Ready. Run after `reset`. */
 export async function plugin(cluster: ExampleCluster): Promise<void> {
   const faults = '/etc/tsplay-lab/k3s-faults.json'
-  if (!isRealK3s(cluster))
+  if (!runsContainers(cluster))
     await cluster.onAll(
       `mkdir -p /etc/tsplay-lab; echo '{"faults":{"node-ready":{"mode":"fail"}}}' >${faults}`,
     )
@@ -131,7 +131,7 @@ export async function plugin(cluster: ExampleCluster): Promise<void> {
   cluster.set({ cluster_manifests: [file] })
   writeFileSync(file, 'apiVersion: v1\nkind: ConfigMap\nmetadata: { name: no-plugin }\n')
   assert.match(await cluster.expectFailure('cluster', 'k3s_ready_timeout=1'), /network not ready/)
-  if (!isRealK3s(cluster)) return
+  if (!runsContainers(cluster)) return
   writeFileSync(file, pluginManifest(await busybox(cluster)))
   await cluster.play('cluster')
   assert.doesNotMatch(await cluster.kubectl('get nodes'), /NotReady/)

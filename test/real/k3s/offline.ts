@@ -4,8 +4,9 @@ import { join } from 'node:path'
 import { labFiles } from '../../lab/paths.js'
 import { startMirror } from '../../support/mirror.js'
 import { apply } from '../shared/apply.js'
-import { checkRelease, createCanaries } from './canaries.js'
+import { createCanaries } from '../shared/canaries.js'
 import type { ExampleCluster } from './example.js'
+import { checkRelease } from './release.js'
 
 /** Creates the cluster from a download. The mirror is on the controller's loopback, which no host can reach. */
 export async function offline(cluster: ExampleCluster): Promise<void> {

@@ -1,15 +1,16 @@
 import assert from 'node:assert/strict'
 import { parse } from 'yaml'
-import { checkRelease, createCanaries } from './canaries.js'
+import { createCanaries } from '../shared/canaries.js'
+import { expectVoters, readStatus } from '../shared/status.js'
 import type { ExampleCluster } from './example.js'
 import { leftovers } from './leftovers.js'
+import { checkRelease } from './release.js'
 
 export async function create(cluster: ExampleCluster): Promise<void> {
   await cluster.play('cluster')
   await createCanaries(cluster)
-  assert.match(await cluster.play('cluster'), /^no changes on /m)
-  const data = { etcd: /3 of 3 members vote/, sqlite: /is in SQLite/, external: /is in an external database/ }
-  assert.match(await cluster.play('status'), data[cluster.topology.datastore])
+  await cluster.changesNothing('cluster')
+  expectVoters(await readStatus(cluster), cluster.topology.datastore === 'etcd' ? 3 : 0)
 }
 
 /** Checks that cluster.yaml brings back a deleted Node, and that the cluster survives a reboot with drains. */

@@ -3,8 +3,8 @@ import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { chain, makeAuthorities } from '../shared/authorities.js'
 import { contextOf, latestBackup } from '../shared/backups.js'
-import { checkRelease } from './canaries.js'
 import type { ExampleCluster } from './example.js'
+import { checkRelease } from './release.js'
 import { databaseHost } from './topologies.js'
 
 const server = '/var/lib/rancher/k3s/server'
@@ -28,7 +28,7 @@ async function restoreAndVerify(cluster: ExampleCluster, source: string): Promis
   await checkRelease(cluster, cluster.releases[0])
   cluster.selectRelease(cluster.releases[0])
   await updateToken(cluster)
-  assert.match(await cluster.play('cluster'), /^no changes on /m)
+  await cluster.changesNothing('cluster')
 }
 
 export async function backup(cluster: ExampleCluster): Promise<void> {

@@ -10,8 +10,7 @@ import { secretsSteps } from '../objects/packaged.js'
 import { objectsScenario } from '../objects/scenario.js'
 import { traefikSteps } from '../objects/traefik.js'
 import { offsiteScenario } from '../offsite/scenario.js'
-import { createByEarlier, earlierSteps } from '../shared/earlier.js'
-import { createCanaries } from './canaries.js'
+import { earlierSteps } from '../shared/earlier.js'
 import { ExampleCluster } from './example.js'
 import { installDatabase, installSqlite, removeNameServers } from './services.js'
 import { checkAfter, steps } from './steps.js'
@@ -47,13 +46,7 @@ function scenarioOf(
       return cluster
     },
     close: () => stop?.(),
-    steps: {
-      ...steps,
-      async earlierCreate(cluster) {
-        await createByEarlier(cluster)
-        await createCanaries(cluster)
-      },
-    },
+    steps,
     order,
     afterStep: checkAfter,
   }

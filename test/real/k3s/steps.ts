@@ -4,18 +4,19 @@ import * as ingress from '../defaults/ingress.js'
 import { bundleAndReset, createWithRustTools } from '../defaults/rust-tools.js'
 import * as defaults from '../defaults/steps.js'
 import { applyWithoutAgent } from '../shared/absent.js'
-import { apply, createByApply } from '../shared/apply.js'
+import { apply } from '../shared/apply.js'
+import { checkCanaries } from '../shared/canaries.js'
 import { randomOperations } from '../shared/random/random.js'
 import { sharedSteps } from '../shared/steps.js'
 import { createWithBlockedPods, missingReplica } from '../shared/unfinished.js'
 import { tokenWithBrokenAgent } from './broken-agent.js'
-import { checkCanaries, checkRelease, createCanaries } from './canaries.js'
 import * as daily from './daily.js'
 import type { ExampleCluster } from './example.js'
 import { offline } from './offline.js'
 import * as operations from './operations.js'
 import { create } from './operations.js'
 import * as recovery from './recovery.js'
+import { checkRelease } from './release.js'
 import { keepsDefaults } from './topologies.js'
 
 export const steps: Readonly<Record<string, (cluster: ExampleCluster) => Promise<void>>> = {
@@ -32,14 +33,7 @@ export const steps: Readonly<Record<string, (cluster: ExampleCluster) => Promise
   offline,
   missingReplica,
   tokenWithBrokenAgent,
-  async blockedPods(cluster) {
-    await createWithBlockedPods(cluster)
-    await createCanaries(cluster)
-  },
-  async applyCreate(cluster) {
-    await createByApply(cluster)
-    await createCanaries(cluster)
-  },
+  blockedPods: createWithBlockedPods,
   random: (cluster) =>
     randomOperations({
       cluster,
@@ -68,5 +62,5 @@ export async function checkAfter(cluster: ExampleCluster, step: string): Promise
       step,
     )
   )
-    await checkCanaries(cluster)
+    await checkCanaries(cluster, cluster.topology.api)
 }

@@ -44,7 +44,7 @@ export async function adopt(cluster: Cluster): Promise<void> {
 
   await cluster.play('cluster')
   assert.deepEqual(await observed(), before)
-  assert.match(await cluster.play('cluster'), /no changes on/)
+  await cluster.changesNothing('cluster')
 }
 
 /** Joins an agent to the adopted cluster. */

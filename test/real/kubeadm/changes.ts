@@ -7,9 +7,9 @@ import { stateOf } from '../../lab/lab.js'
 import { sleep } from '../../lab/run.js'
 import type { Cluster } from '../driver/cluster.js'
 import { applyWithoutAgent } from '../shared/absent.js'
-import { apply, createByApply } from '../shared/apply.js'
+import { apply } from '../shared/apply.js'
+import { requestCanary, secret } from '../shared/canaries.js'
 import { randomOperations } from '../shared/random/random.js'
-import { createCanaries, requestCanary, secret } from './canaries.js'
 import { create } from './daily.js'
 
 const apiManifest = '/etc/kubernetes/manifests/kube-apiserver.yaml'
@@ -162,11 +162,6 @@ export async function removedApi(cluster: Cluster): Promise<void> {
   await cluster.kubectl(`get --raw=/apis/${api}/validatingadmissionpolicies`)
   assert.match(await plan(), /PLAN.* removes validatingadmissionpolicies of .* by server-1 since \d{4}-/)
   cluster.set(before)
-}
-
-export async function applyCreate(cluster: Cluster): Promise<void> {
-  await createByApply(cluster)
-  await createCanaries(cluster)
 }
 
 export async function applyUpgrade(cluster: Cluster): Promise<void> {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import type { Cluster } from '../driver/cluster.js'
 import { eventually } from '../driver/eventually.js'
-import { createCanaries } from './canaries.js'
+import { createCanaries } from '../shared/canaries.js'
 import { useDownloads } from './downloads.js'
 
 export const listing = "find /etc /opt /usr/local /var/lib/dpkg -xdev -printf '%p %T@\\n' | sort | sha256sum"
@@ -19,7 +19,7 @@ export async function create(cluster: Cluster): Promise<void> {
 }
 
 export async function again(cluster: Cluster): Promise<void> {
-  assert.match(await cluster.play('cluster'), /no changes on/)
+  await cluster.changesNothing('cluster')
 }
 
 /** Checks that the plan lists a changed setting and the nodes to restart, and contains no secret. */
@@ -106,5 +106,5 @@ export async function reset(cluster: Cluster): Promise<void> {
   await cluster.refuses('other-distribution', 'reset', 'confirm=yes', 'distribution=k3s')
   await cluster.play('reset', 'confirm=yes')
   await eventually(async () => assert.equal((await cluster.onAll(leftovers(cluster))).join(''), ''))
-  assert.match(await cluster.play('reset', 'confirm=yes'), /no changes on/)
+  await cluster.changesNothing('reset', 'confirm=yes')
 }

@@ -8,8 +8,8 @@ import { waitFor } from '../../lab/run.js'
 import type { Cluster } from '../driver/cluster.js'
 import { eventually } from '../driver/eventually.js'
 import { latestBackup } from '../shared/backups.js'
+import { createCanaries } from '../shared/canaries.js'
 import { imageOf } from '../shared/in-use.js'
-import { createCanaries } from './canaries.js'
 
 /** Creates a cluster, killing the run once during init and once while the second server joins. */
 export async function killed(cluster: Cluster): Promise<void> {
@@ -133,5 +133,5 @@ export async function k3s(cluster: Cluster): Promise<void> {
     extra_agent_args: flag,
   })
   await cluster.play('cluster')
-  assert.match(await cluster.play('cluster'), /no changes on/)
+  await cluster.changesNothing('cluster')
 }

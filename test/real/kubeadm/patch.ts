@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { sleep } from '../../lab/run.js'
 import { offerUpdates, updatedVersions } from '../../lab/traits/updates.js'
 import type { Cluster } from '../driver/cluster.js'
-import { requestCanary, secret } from './canaries.js'
+import { requestCanary, secret } from '../shared/canaries.js'
 import { listing } from './daily.js'
 
 /** Checks that both nodes are drained and updated, that only the agent reboots, and that the Deployment stays available. */
@@ -37,6 +37,6 @@ export async function patch(cluster: Cluster): Promise<void> {
     [false, true],
   )
   assert.deepEqual(new Set(await cluster.onAll(updatedVersions)), new Set(['containerd-lab 1,lab-tool 2,']))
-  assert.match(await cluster.play('patch'), /no changes on/)
+  await cluster.changesNothing('patch')
   await cluster.onAll('rm /etc/apt/apt.conf.d/99-updates')
 }

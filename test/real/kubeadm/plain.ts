@@ -6,7 +6,7 @@ import { repository } from '../../lab/kubeadm/images.js'
 import { containerdConfig, kubeadmVariables } from '../../lab/kubeadm/settings.js'
 import { stateOf } from '../../lab/lab.js'
 import type { Cluster } from '../driver/cluster.js'
-import { createCanaries } from './canaries.js'
+import { createCanaries } from '../shared/canaries.js'
 import { importImages, installContainerd, makeRepository, rootOf } from './repository.js'
 
 const write = (path: string, text: string): string =>

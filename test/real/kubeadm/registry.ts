@@ -64,7 +64,7 @@ export async function registry(cluster: Cluster): Promise<void> {
     await cluster.kubectl('run private --image=shop.invalid/busybox:1 --command -- sleep 999')
     await cluster.kubectl('wait pod/private --for=condition=Ready --timeout=60s')
     await cluster.kubectl('delete pod private --now')
-    assert.match(await cluster.play('cluster'), /no changes on/)
+    await cluster.changesNothing('cluster')
   } finally {
     close()
   }

@@ -1,16 +1,20 @@
+import assert from 'node:assert/strict'
 import { expect } from 'vitest'
 import { Cluster } from '../driver/cluster.js'
+import { eventually } from '../driver/eventually.js'
+import { readCluster } from '../driver/inventory.js'
 import { options } from '../driver/options.js'
 import type { Scenario } from '../driver/scenario.js'
 import { kubeadmLosses } from '../losses/scenario.js'
 import { packets } from '../network/packets.js'
 import { objectsScenario } from '../objects/scenario.js'
 import { offsiteScenario } from '../offsite/scenario.js'
-import { createByEarlier, earlierSteps } from '../shared/earlier.js'
+import { checkCanaries } from '../shared/canaries.js'
+import { earlierSteps } from '../shared/earlier.js'
+import { expectVoters, readStatus } from '../shared/status.js'
 import { sharedSteps } from '../shared/steps.js'
 import * as adoption from './adoption.js'
 import { apiDown, resetWithoutApi } from './api-down.js'
-import { checkCanaries, createCanaries } from './canaries.js'
 import * as changes from './changes.js'
 import { again, check, create, plan, reset, scale, verify } from './daily.js'
 import * as effects from './effects.js'
@@ -48,10 +52,6 @@ const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
   ...sources,
   ...unfinished,
   ...sharedSteps,
-  async earlierCreate(cluster) {
-    await createByEarlier(cluster)
-    await createCanaries(cluster)
-  },
 }
 
 interface Outline {
@@ -68,6 +68,15 @@ const withoutCanaries =
   )
 const ClusterOfRun = options.plans ? PlannedCluster : Cluster
 
+/** Checks the canaries, that the nodes are the hosts, and that all etcd members vote. */
+const checkHealth = (cluster: Cluster): Promise<void> =>
+  eventually(async () => {
+    await checkCanaries(cluster, cluster.servers.slice(0, 1))
+    assert.equal((await cluster.kubectl('get nodes -o name')).split('\n').length, cluster.hosts.length)
+    const { length } = Object.keys(readCluster(cluster.inventory).children!.etcd?.hosts ?? cluster.servers)
+    expectVoters(await readStatus(cluster, 'strict=true'), cluster.vars.kubeadm_etcd_external ? 0 : length)
+  })
+
 /** Each scenario starts on fresh hosts, with one agent. */
 const scenarioOf = ({ servers, spares = 1, steps: order }: Outline): Scenario<Cluster> => ({
   lab: { nodes: servers + 1 + spares, servers, kubeadm: true, k3s: '' },
@@ -81,8 +90,7 @@ const scenarioOf = ({ servers, spares = 1, steps: order }: Outline): Scenario<Cl
   order: order.split(' '),
   async afterStep(cluster, step) {
     if (cluster instanceof PlannedCluster) expect.soft(cluster.deviations.splice(0)).toEqual([])
-    if (!withoutCanaries.includes(step) && cluster.vars.distribution === 'kubeadm')
-      await checkCanaries(cluster)
+    if (!withoutCanaries.includes(step) && cluster.vars.distribution === 'kubeadm') await checkHealth(cluster)
   },
 })
 

@@ -17,7 +17,7 @@ export async function schedule(cluster: Cluster): Promise<void> {
 
   cluster.set({ kubeadm_backup_schedule: '*:*:0/6', kubeadm_backup_retention: 2 })
   await cluster.play('cluster')
-  assert.match(await cluster.play('cluster'), /no changes on/)
+  await cluster.changesNothing('cluster')
   const seen = new Set<string>()
   await eventually(async () => {
     for (const name of await list()) seen.add(name)

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { copyFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import type { Cluster } from '../driver/cluster.js'
-import { createCanaries } from './canaries.js'
+import { createCanaries } from '../shared/canaries.js'
 import { leftovers } from './daily.js'
 import { filesOf, importImages, installContainerd, makeRepository, rootOf, serve } from './repository.js'
 
@@ -53,7 +53,7 @@ async function joinFrom(
     })
     await cluster.play('scale')
     await cluster.sh(spare, check)
-    assert.match(await cluster.play('cluster'), /no changes on/)
+    await cluster.changesNothing('cluster')
     await cluster.play('remove-node', `node=${spare}`)
     cluster.setGroups(servers, agents)
     assert.equal(await cluster.sh(spare, leftovers(cluster)), '')

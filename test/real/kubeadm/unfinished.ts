@@ -3,14 +3,12 @@ import type { Cluster } from '../driver/cluster.js'
 import { eventually } from '../driver/eventually.js'
 import { apply, expectNodes, failingCommand, tsplayApply } from '../shared/apply.js'
 import { createWithBlockedPods } from '../shared/unfinished.js'
-import { createCanaries } from './canaries.js'
 
 const failingApply = (cluster: Cluster) => failingCommand(cluster, 'apply', '-e', 'kubeadm_timeout=4')
 
 export async function blockedPods(cluster: Cluster): Promise<void> {
   cluster.set({ firewall_enable: false, api_vip: undefined })
   await createWithBlockedPods(cluster)
-  await createCanaries(cluster)
 }
 
 /** A node that becomes NotReady is only a warning, until a run has waited for it in vain. */

@@ -46,7 +46,7 @@ async function createAndVerify(cluster: Cluster, addresses: readonly string[]): 
   await cluster.play('cluster')
   assert.deepEqual((await nodeAddresses(cluster)).sort(), [...addresses].sort())
   await cluster.play('verify')
-  assert.match(await cluster.play('cluster'), /no changes on/)
+  await cluster.changesNothing('cluster')
 }
 
 const hosts = ['server-1', 'agent-1']

@@ -7,6 +7,8 @@ import { type Cluster, isKubeadm } from '../driver/cluster.js'
 import { eventually } from '../driver/eventually.js'
 import { placeHosts, readCluster } from '../driver/inventory.js'
 import { oneLine } from '../driver/program.js'
+import { createCanaries } from './canaries.js'
+import { expectVoters, readStatus } from './status.js'
 
 export const tsplayApply = async (cluster: Cluster, ...options: string[]): Promise<string> =>
   (await cluster.tsplay(['apply', ...options])).stdout
@@ -49,12 +51,13 @@ export const expectWiped = (cluster: Cluster, host: string) =>
 export const servers = ['server-1', 'server-2', 'server-3']
 
 /** Creates three servers, and adds two agents. */
-export async function createByApply(cluster: Cluster): Promise<void> {
+export async function applyCreate(cluster: Cluster): Promise<void> {
   setHosts(cluster, servers, [])
   assert.match(await apply(cluster), /create the cluster on server-1/)
   setHosts(cluster, servers, ['agent-1', 'agent-2'])
   assert.match(await apply(cluster), /join agent-1, agent-2/)
   await expectNodes(cluster, ...servers, 'agent-1', 'agent-2')
+  await createCanaries(cluster)
 }
 
 /** Changes a setting, a label and a taint, and deletes the last two. Those of others stay. */
@@ -129,7 +132,7 @@ export async function applyServer(cluster: Cluster): Promise<void> {
   )
   await expectNodes(cluster, 'server-1', 'server-2', 'agent-2', 'agent-1')
   await expectWiped(cluster, 'server-3')
-  assert.match(await cluster.play('status'), /etcd: 3 of 3 members vote/)
+  expectVoters(await readStatus(cluster), 3)
 }
 
 /** Replaces a dead server. Its etcd member must leave before another can join. */
@@ -142,5 +145,5 @@ export async function applyDead(cluster: Cluster): Promise<void> {
     /remove agent-2 from the cluster.*join server-3.*agent-2 was not found/s,
   )
   await expectNodes(cluster, ...servers, 'agent-1')
-  assert.match(await cluster.play('status'), /etcd: 3 of 3 members vote/)
+  expectVoters(await readStatus(cluster), 3)
 }

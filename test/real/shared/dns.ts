@@ -26,7 +26,7 @@ export async function dns(cluster: Cluster): Promise<void> {
   cluster.setAgents(['agent-1', 'agent-2'])
   await cluster.play('scale')
   await expectReplicas(cluster, 3)
-  assert.match(await cluster.play('cluster'), /no changes on/)
+  await cluster.changesNothing('cluster')
 }
 
 /** Checks that the three replicas of `dns` survive an upgrade before this step and a reboot, and that one leaves with its node. */

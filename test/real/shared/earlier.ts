@@ -7,7 +7,9 @@ import { options } from '../driver/options.js'
 import { buildIn } from '../driver/program.js'
 import { apply, expectNodes, expectWiped, servers, setHosts, tsplayApply } from './apply.js'
 import { contextOf, latestBackup } from './backups.js'
+import { createCanaries } from './canaries.js'
 import { createVolume, readOrder } from './in-use.js'
+import { expectVoters, readStatus } from './status.js'
 
 export const earlierSteps = [
   'earlierCreate',
@@ -21,9 +23,10 @@ export const earlierSteps = [
 const byEarlier = (cluster: Cluster, ...words: string[]) =>
   cluster.tsplay(words, { build: buildIn(resolve(options.earlier)) })
 
-export async function createByEarlier(cluster: Cluster): Promise<void> {
+export async function earlierCreate(cluster: Cluster): Promise<void> {
   setHosts(cluster, servers, ['agent-1', 'agent-2'])
   await byEarlier(cluster, 'cluster.yaml')
+  await createCanaries(cluster)
 }
 
 /** No service and no part of the control plane restarts. */
@@ -72,6 +75,6 @@ export async function earlierServer(cluster: Cluster): Promise<void> {
   await tsplayApply(cluster, '--yes', '--prune')
   await expectNodes(cluster, ...next, 'agent-2')
   await expectWiped(cluster, 'server-3')
-  assert.match(await cluster.play('status'), /etcd: 3 of 3 members vote/)
+  expectVoters(await readStatus(cluster), 3)
   await eventually(async () => assert.equal(await readOrder(cluster), 'one'))
 }

@@ -77,8 +77,8 @@ export async function renamed(cluster: Cluster): Promise<void> {
     'agent-1',
     `echo 127.0.1.1 agent-1.lab.example >>/etc/hosts; hostname agent-1.lab.example && systemctl restart ${unit}`,
   )
-  assert.match(await cluster.play('cluster'), /no changes on/)
-  assert.match(await cluster.play('scale', 'prune=true'), /no changes on/)
+  await cluster.changesNothing('cluster')
+  await cluster.changesNothing('scale', 'prune=true')
   assert.equal(await nodeNames(cluster), before)
 }
 

@@ -48,7 +48,7 @@ export async function person(cluster: Cluster): Promise<void> {
   const userKubeconfig = kubeconfigOf(cluster)
   assert.equal(await statusOf(cluster, userKubeconfig, 'create', 'shop'), '201')
   assert.equal(await statusOf(cluster, userKubeconfig, 'list', 'default'), '403')
-  assert.match(await cluster.play('kubeconfig', ...alice, 'role=edit'), /no changes on/)
+  await cluster.changesNothing('kubeconfig', ...alice, 'role=edit')
   await cluster.play('kubeconfig', 'user=alice', 'revoke=true')
   assert.equal(await statusOf(cluster, userKubeconfig, 'list', 'shop'), '403')
 }
@@ -91,7 +91,7 @@ export async function groups(cluster: Cluster): Promise<void> {
   await cluster.play('kubeconfig', ...reader, '--check')
   assert.equal(await statusOf(cluster, groupKubeconfig, 'create', 'shop'), '201')
   assert.match(await cluster.play('kubeconfig', ...reader), /earlier than requested/)
-  assert.match(await cluster.play('kubeconfig', ...reader), /no changes on/)
+  await cluster.changesNothing('kubeconfig', ...reader)
   assert.equal(await statusOf(cluster, groupKubeconfig, 'create', 'shop'), '403')
   assert.equal(await statusOf(cluster, groupKubeconfig, 'list', 'shop'), '200')
 
@@ -102,5 +102,5 @@ export async function groups(cluster: Cluster): Promise<void> {
   assert.equal(await statusOf(cluster, groupKubeconfig, 'list', 'shop'), '403')
   assert.equal(await statusOf(cluster, groupKubeconfig, 'list', 'default'), '200')
   await cluster.kubectl('delete rolebinding ops')
-  assert.match(await cluster.play('kubeconfig', 'user=alice', 'revoke=true'), /no changes on/)
+  await cluster.changesNothing('kubeconfig', 'user=alice', 'revoke=true')
 }

@@ -1,5 +1,5 @@
 import { catchUp, cutAgent } from './absent.js'
-import { applyAddons, applyDead, applyMarks, applyPrune, applyServer } from './apply.js'
+import { applyAddons, applyCreate, applyDead, applyMarks, applyPrune, applyServer } from './apply.js'
 import { authorities, chain } from './authorities.js'
 import {
   changedAddress,
@@ -14,7 +14,14 @@ import {
 } from './broken.js'
 import { damagedMember, deadApi } from './dead-api.js'
 import { dns, dnsKept } from './dns.js'
-import { earlierBackup, earlierKept, earlierServer, earlierSetting, earlierShrink } from './earlier.js'
+import {
+  earlierBackup,
+  earlierCreate,
+  earlierKept,
+  earlierServer,
+  earlierSetting,
+  earlierShrink,
+} from './earlier.js'
 import { faults } from './faults.js'
 import { reinstalled, renamed, volumes } from './in-use.js'
 import { groups, person } from './person.js'
@@ -51,6 +58,7 @@ export const sharedSteps = {
   spaceAlarm,
   expiredCertificates,
   changedAddress,
+  applyCreate,
   applyMarks,
   applyAddons,
   applyPrune,
@@ -58,6 +66,7 @@ export const sharedSteps = {
   applyDead,
   cutAgent,
   catchUp,
+  earlierCreate,
   earlierKept,
   earlierBackup,
   earlierSetting,

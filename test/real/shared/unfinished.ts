@@ -4,6 +4,7 @@ import { filterTraffic } from '../../lab/network.js'
 import { type Cluster, isKubeadm } from '../driver/cluster.js'
 import { eventually } from '../driver/eventually.js'
 import { apply, failingCommand } from './apply.js'
+import { createCanaries } from './canaries.js'
 
 /** Creates the cluster while the lab's bridge drops the packets of pods. */
 export async function createWithBlockedPods(cluster: Cluster): Promise<void> {
@@ -18,6 +19,7 @@ export async function createWithBlockedPods(cluster: Cluster): Promise<void> {
   }
   assert.match(await apply(cluster), /Pods on 2 nodes respond/)
   assert.doesNotMatch(await cluster.kubectl('get nodes --show-labels'), /unchecked|unfinished/)
+  await createCanaries(cluster)
 }
 
 /** A quota keeps CoreDNS from getting its second pod. */
