@@ -1,5 +1,6 @@
 import { createRequire } from 'node:module'
 import { getHeapStatistics, setFlagsFromString } from 'node:v8'
+import { uploadCount } from '../../runner/transport/session/upload-count.js'
 
 type Flag = readonly [name: string, usual: number, tuned: number]
 
@@ -7,7 +8,7 @@ type Flag = readonly [name: string, usual: number, tuned: number]
 const heapGrowth: Flag = ['heap-growing-percent', 0, 30]
 
 /**
- * Returns the growth for a heap of this size, in percent. The buffers of an upload count as growth, and up to 32 MiB of them
+ * Returns the growth for a heap of this size during an upload, in percent. Its buffers count as growth, and up to 32 MiB of them
  * pile up between two minor collections. With less room, each such pile would start a full collection.
  * A large heap gets no more room, because it sets the peak of a run on many hosts.
  */
@@ -38,11 +39,13 @@ export function tuneV8(): () => void {
   const load = createRequire(import.meta.url)
   for (const name of nodeModules) load(`node:${name}`)
   for (const [name, , tuned] of flags) setFlagsFromString(`--${name}=${tuned}`)
-  const adjust = () =>
-    setFlagsFromString(`--${heapGrowth[0]}=${growthOf(getHeapStatistics().used_heap_size)}`)
-  const timer = flags.includes(heapGrowth) ? setInterval(adjust, 1000).unref() : undefined
+  const adjust = (uploads: unknown): void => {
+    const growth = uploads === 0 ? heapGrowth[2] : growthOf(getHeapStatistics().used_heap_size)
+    setFlagsFromString(`--${heapGrowth[0]}=${growth}`)
+  }
+  if (flags.includes(heapGrowth)) uploadCount.subscribe(adjust)
   return () => {
-    clearInterval(timer)
+    uploadCount.unsubscribe(adjust)
     for (const [name, usual] of flags) setFlagsFromString(`--${name}=${usual}`)
   }
 }
