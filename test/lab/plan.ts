@@ -20,6 +20,8 @@ export interface LabOptions {
   debian?: Debian | undefined
   /** Makes new agents virtual machines, which run Debian 13. */
   vm?: HostRecord['vm']
+  /** The kind of host that `vm` applies to, instead of agents. */
+  vmKind?: HostRecord['kind']
 }
 
 /** Images by kind of host. */
@@ -57,7 +59,7 @@ export const hostsToMake = (dir: string, state: LabState, size: LabOptions, imag
     .filter(({ name }) => !known.has(name))
     .map((host) => (host.kind === 'busybox' || !size.debian ? host : { ...host, debian: size.debian }))
     .map((host) =>
-      size.vm && host.kind === 'agent'
+      size.vm && host.kind === (size.vmKind ?? 'agent')
         ? { ...host, vm: size.vm, image: images.vm, debian: 13, kubelet: false }
         : host,
     )

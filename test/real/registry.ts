@@ -66,12 +66,8 @@ export const registry = {
     'several servers',
   ),
   'k3s-unfinished': k3s(
-    'checks that fail again: a blocked pod network, a missing replica of CoreDNS, a new token with a broken agent',
-    'several servers',
-  ),
-  'k3s-dns': k3s(
-    'CoreDNS that scales: adding and removing a node, an upgrade, a reboot',
-    'more than three nodes',
+    'checks that fail again: a blocked pod network, a missing replica of CoreDNS, a new token with a broken agent. CoreDNS that scales: adding and removing a node, an upgrade, a reboot',
+    'several servers; more than three nodes',
   ),
   'k3s-broken': k3s(
     "the diagnoses and remedies of `status`, with three servers: a full disk, a cordon, another version, etcd's space alarm, lost quorum, a crashing server, damaged databases, expired certificates, a changed address",
@@ -105,7 +101,7 @@ export const registry = {
     'dl.k8s.io and registry.k8s.io themselves',
   ),
   'kubeadm-single': kubeadm(
-    'one server: addons, a proxy with a private mirror, certificates, a change of the cgroup driver, reboot, patch, the rollback of wrong flags, repair with the API server down, backup, restores',
+    'one server: addons, certificates, a change of the cgroup driver, reboot, the rollback of wrong flags, repair with the API server down, backup, restores',
     'Calico, IPVS, CRI-O',
   ),
   'kubeadm-ha': kubeadm(
@@ -119,7 +115,6 @@ export const registry = {
   'kubeadm-access': kubeadm(
     'own CAs, users and groups, failing node checks, certificates, a restore on new hosts',
   ),
-  'kubeadm-access-ha': kubeadm('own CAs and zones, with three servers'),
   'kubeadm-external-ca': kubeadm(
     'CA keys on your machine: users, certificates, backup, restore, a second server, upgrade, reset; a search for the keys on all hosts',
     'separate etcd hosts',
@@ -129,15 +124,15 @@ export const registry = {
     'the rpm repository',
   ),
   'kubeadm-ubuntu': kubeadm(
-    'simulated Ubuntu 22.04 and 24.04: verify, a proxy with a private mirror, patch, upgrade',
-    "Ubuntu's own packages",
+    'simulated Ubuntu 22.04 and 24.04: verify, a proxy with a private mirror, patch, the warning of a removed API, an upgrade and a reboot with CoreDNS that scales',
+    "Ubuntu's own packages; that warning with k3s",
   ),
   'kubeadm-adopted': kubeadm(
-    'two nodes of plain `kubeadm init` and `join`: `init --from`, adoption without a restart, upgrade, backup, restore',
+    'two nodes of plain `kubeadm init` and `join`: `init --from`, adoption without a restart, a new node, upgrade, backup, restore',
     'several servers',
   ),
-  'kubeadm-shards': kubeadm('`prepare.yaml`; three shards in pods; an adopted cluster that grows'),
-  'kubeadm-apply': kubeadm('the steps of `k3s-apply`, with ufw, and with a deleted chart'),
+  'kubeadm-shards': kubeadm('`prepare.yaml`; three shards in pods'),
+  'kubeadm-apply': kubeadm('the steps of `k3s-apply`, with ufw, own CAs, zones and a deleted chart'),
   'kubeadm-earlier': entry('earlier')(earlier),
   'kubeadm-in-use': kubeadm(
     'a local volume through a scale-down and a removal; a reinstalled host; a new host name',
@@ -149,10 +144,6 @@ export const registry = {
   ),
   'kubeadm-effects': kubeadm(
     'a copied static pod, a deleted kube-proxy, failing probes, a restore with a dead API server, the CPU manager, `serverTLSBootstrap`',
-  ),
-  'kubeadm-dns': kubeadm(
-    'the steps of `k3s-dns`; the warning of a requested API that the new version removes',
-    'that warning with k3s',
   ),
   'kubeadm-broken': kubeadm(
     'the diagnoses and remedies of `status`: a full disk, a cordon, another version, a stopped containerd, the space alarm, a crashing API server, expired certificates, a changed address; a reset with the API server down',
@@ -198,7 +189,11 @@ export const registry = {
 
   'vm-k3s': k3s(
     'an agent in an emulated virtual machine, with cgroup v2, swap and AppArmor: verify, changes of the cgroup driver with containerd 1.7 and Docker 26, a reboot with ufw, reset',
-    'a server with cgroup v2; KVM',
+    'KVM',
+  ),
+  'vm-server': k3s(
+    'a single k3s server in that virtual machine: create, a second run, a reboot with ufw, reset',
+    'several servers; kubeadm; packaged components other than CoreDNS',
   ),
   'vm-kubeadm': kubeadm('the steps of `vm-k3s`. Docker needs `--cri-dockerd`'),
   'vm-nested': entry()(

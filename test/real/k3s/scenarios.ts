@@ -69,7 +69,6 @@ export const k3sScenarios = {
   'k3s-broken': scenarioOf('broken'),
   'k3s-random': scenarioOf('random'),
   'k3s-backups': scenarioOf('backups'),
-  'k3s-dns': scenarioOf('single', ['create', 'dns', 'upgrade', 'dnsKept']),
   'k3s-earlier': scenarioOf('apply', earlierSteps),
   'k3s-tutorial': tutorialScenario(testedBuild.program),
   'k3s-losses': k3sLosses,

@@ -120,7 +120,7 @@ export const topologies = {
   unfinished: {
     ...standardLayout(['server-1']),
     datastore: 'sqlite',
-    steps: ['blockedPods', 'missingReplica', 'tokenWithBrokenAgent'],
+    steps: ['blockedPods', 'missingReplica', 'tokenWithBrokenAgent', 'dns', 'upgrade', 'dnsKept'],
   },
   split: {
     groups: { keepers: threeServers, front: ['agent-1'], zone_a: ['agent-2'] },

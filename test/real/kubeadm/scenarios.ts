@@ -74,7 +74,9 @@ const checkHealth = (cluster: Cluster): Promise<void> =>
     await checkCanaries(cluster, cluster.servers.slice(0, 1))
     assert.equal((await cluster.kubectl('get nodes -o name')).split('\n').length, cluster.hosts.length)
     const { length } = Object.keys(readCluster(cluster.inventory).children!.etcd?.hosts ?? cluster.servers)
-    expectVoters(await readStatus(cluster, 'strict=true'), cluster.vars.kubeadm_etcd_external ? 0 : length)
+    const isExternal = (cluster.vars.kubeadm_cluster_config as { etcd?: { external?: object } })?.etcd
+      ?.external
+    expectVoters(await readStatus(cluster, 'strict=true'), isExternal ? 0 : length)
   })
 
 /** Each scenario starts on fresh hosts, with one agent. */
@@ -110,11 +112,10 @@ export const kubeadmScenarios = {
     servers: 1,
     steps: 'check create again plan verifyInTerminal packets person wrongBackups scale reset',
   }),
-  'kubeadm-shards': scenarioOf({ servers: 1, steps: 'prepare create shards reset plain adopt grow' }),
+  'kubeadm-shards': scenarioOf({ servers: 1, steps: 'prepare create shards reset' }),
   'kubeadm-single': scenarioOf({
     servers: 1,
-    steps:
-      'create abandoned addons secrets registry certificates driver reboot patch badFlags api-down backup restore move',
+    steps: 'create abandoned addons secrets certificates driver reboot badFlags api-down backup restore move',
   }),
   'kubeadm-in-use': scenarioOf({
     servers: 1,
@@ -131,7 +132,6 @@ export const kubeadmScenarios = {
     spares: 0,
     steps: 'blockedPods editedAddons unreadyNode stoppedDns',
   }),
-  'kubeadm-dns': scenarioOf({ servers: 1, steps: 'create removedApi dns upgrade dnsKept' }),
   'kubeadm-schedule': scenarioOf({
     servers: 1,
     steps: 'create schedule tunnel expiringCertificate forcedReboot copiedBackup',
@@ -147,17 +147,23 @@ export const kubeadmScenarios = {
       'etcdCreate again etcdReplace etcdReboot etcdRepair etcdRenew backup restore etcdLost etcdServer etcdReset',
   }),
   'kubeadm-random': scenarioOf({ servers: 1, steps: 'create random' }),
-  'kubeadm-ubuntu': scenarioOf({ servers: 1, steps: 'ubuntu again verify registry patch upgrade' }),
+  'kubeadm-ubuntu': scenarioOf({
+    servers: 1,
+    steps: 'ubuntu again verify registry patch removedApi dns upgrade dnsKept',
+  }),
   'kubeadm-access': scenarioOf({
     servers: 1,
     steps: 'authorities create again chain person groups faults certificates backup move chain',
   }),
-  'kubeadm-access-ha': scenarioOf({ servers: 3, steps: 'authorities create chain zones' }),
-  'kubeadm-adopted': scenarioOf({ servers: 1, steps: 'plain adopt upgradePackages again backup restore' }),
+  'kubeadm-adopted': scenarioOf({
+    servers: 1,
+    steps: 'plain adopt grow upgradePackages again backup restore',
+  }),
   'kubeadm-sources': scenarioOf({ servers: 1, steps: 'external mirror packages chart release' }),
   'kubeadm-apply': scenarioOf({
     servers: 3,
-    steps: 'applyCreate applyMarks applyAddons applyUpgrade applyPrune applyServer applyDead',
+    steps:
+      'authorities applyCreate chain zones applyMarks applyAddons applyUpgrade applyPrune applyServer applyDead',
   }),
   'kubeadm-ha': scenarioOf({
     servers: 3,

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
 import { quote } from '../../../runner/expression/helpers/text.js'
-import type { Lab } from '../../lab/lab.js'
-import { Cluster } from '../driver/cluster.js'
+import type { Cluster } from '../driver/cluster.js'
 import { eventually } from '../driver/eventually.js'
 import { leftovers as k3sLeftovers } from '../k3s/leftovers.js'
 import { again, leftovers as kubeadmLeftovers, verify } from '../kubeadm/daily.js'
-import { guest, onGuest } from './guest.js'
+import { busybox } from '../shared/canaries.js'
+import { guestOf, onGuest } from './guest.js'
 
 type Distribution = 'k3s' | 'kubeadm'
 type Runtime = 'containerd' | 'docker'
@@ -21,6 +21,7 @@ const driverCommands: Readonly<Record<Runtime, string>> = {
 
 /** Checks that a pod runs in the virtual machine, under cgroup v2, and that the kubelet and its cgroup use the driver. */
 async function checkPod(cluster: Cluster, driver: Driver): Promise<void> {
+  const guest = guestOf(cluster.lab)
   await eventually(async () => {
     assert.match(await cluster.kubectl(`get node ${guest} --no-headers`), / Ready /)
     assert.equal(await cluster.kubectl('exec deployment/canary -- echo running'), 'running')
@@ -36,20 +37,19 @@ async function checkPod(cluster: Cluster, driver: Driver): Promise<void> {
 const create =
   (distribution: Distribution): Step =>
   async (cluster) => {
+    const guest = guestOf(cluster.lab)
+    const agents = guest === 'server-1' ? [] : [guest]
     const traits =
       'stat -fc %T /sys/fs/cgroup; swapon --noheadings; systemctl is-active apparmor systemd-resolved'
     assert.match(await onGuest(cluster.lab, traits), /^cgroup2fs\n\/dev\/vdb .*\nactive\nactive$/)
-    cluster.configure(['server-1'], [guest])
+    cluster.configure(['server-1'], agents)
     // The lab's timeouts are for containers. The defaults follow cluster_timeout_factor.
     cluster.set({ distribution, cluster_drain: undefined, kubeadm_timeout: undefined })
     if (distribution === 'k3s')
       cluster.set({ k3s_disable: ['traefik', 'servicelb', 'metrics-server', 'local-storage'] })
-    cluster.setHostVars(guest, { ansible_timeout: 120, node_prep_swap_off: distribution === 'kubeadm' })
+    cluster.set({ ansible_timeout: 120 })
+    if (distribution === 'kubeadm') cluster.setHostVars(guest, { node_prep_swap_off: true })
     await cluster.play('cluster')
-    if (distribution === 'k3s') {
-      const image = await cluster.sh('server-1', "k3s ctr images ls -q | grep -m 1 'busybox:'")
-      cluster.set({ cluster_verify_image: image })
-    }
     await cluster.kubectl(`apply -f - <<'END'
 apiVersion: apps/v1
 kind: Deployment
@@ -61,7 +61,7 @@ spec:
     spec:
       nodeSelector: { kubernetes.io/hostname: ${guest} }
       terminationGracePeriodSeconds: 1
-      containers: [{ name: main, image: "${cluster.vars.cluster_verify_image ?? 'busybox:1.37.0'}", command: [sleep, "86399"] }]
+      containers: [{ name: main, image: "${await busybox(cluster, 'server-1')}", command: [sleep, "86399"] }]
 END`)
     await checkPod(cluster, 'systemd')
   }
@@ -70,6 +70,7 @@ END`)
 const use =
   (runtime: Runtime, driver: Driver): Step =>
   async (cluster) => {
+    const guest = guestOf(cluster.lab)
     cluster.setHostVars(guest, { container_runtime: runtime, cgroup_driver: driver })
     const k3sOptions = [`--limit=${guest}`, 'cgroup_driver_drain=true']
     await cluster.play('cluster', ...(cluster.vars.distribution === 'k3s' ? k3sOptions : []))
@@ -90,7 +91,7 @@ const rejoinWithDocker =
   (criDockerd: string): Step =>
   async (cluster) => {
     const pause = await onGuest(cluster.lab, `grep -o -m 1 '[^"]*/pause:[^"]*' /etc/containerd/config.toml`)
-    await cluster.play('remove-node', `node=${guest}`)
+    await cluster.play('remove-node', `node=${guestOf(cluster.lab)}`)
     const unit = criDockerdUnit.replace('$PAUSE', `--pod-infra-container-image ${pause}`)
     const script = `install /dev/stdin /usr/local/bin/cri-dockerd
       DEBIAN_FRONTEND=noninteractive apt-get install -qy --no-install-recommends docker.io docker-cli
@@ -102,43 +103,42 @@ const rejoinWithDocker =
   }
 
 /** Reboots the kernel, and checks that the firewall, the modules and the pod return. */
-const reboot: Step = async (cluster) => {
-  const bootId = () => onGuest(cluster.lab, 'cat /proc/sys/kernel/random/boot_id')
-  const before = await bootId()
-  await cluster.play('reboot', `--limit=${guest}`)
-  assert.notEqual(await bootId(), before)
-  assert.match(await onGuest(cluster.lab, 'ufw status; lsmod'), /^Status: active.*\nbr_netfilter /s)
-  const hasSwap = (await onGuest(cluster.lab, 'swapon --noheadings')) !== ''
-  assert.equal(hasSwap, cluster.vars.distribution === 'k3s')
-  await checkPod(cluster, 'cgroupfs')
-}
+const reboot =
+  (driver: Driver): Step =>
+  async (cluster) => {
+    const bootId = () => onGuest(cluster.lab, 'cat /proc/sys/kernel/random/boot_id')
+    const before = await bootId()
+    await cluster.play('reboot', `--limit=${guestOf(cluster.lab)}`)
+    assert.notEqual(await bootId(), before)
+    assert.match(await onGuest(cluster.lab, 'ufw status; lsmod'), /^Status: active.*\nbr_netfilter /s)
+    const hasSwap = (await onGuest(cluster.lab, 'swapon --noheadings')) !== ''
+    assert.equal(hasSwap, cluster.vars.distribution === 'k3s')
+    await checkPod(cluster, driver)
+  }
 
 const reset: Step = async (cluster) => {
   await cluster.play('reset', 'confirm=yes')
   const script = cluster.vars.distribution === 'k3s' ? k3sLeftovers : kubeadmLeftovers(cluster)
   // Docker stays installed, and so does its containerd.
-  const lines = (await cluster.sh(guest, script))
+  const lines = (await cluster.sh(guestOf(cluster.lab), script))
     .split('\n')
     .filter((line) => !/^\S*\/(dockerd|containerd)( |$)/.test(line))
   assert.equal(lines.join('\n'), '')
 }
 
 /** The steps of a cluster whose server is a container and whose agent is a virtual machine. */
-export function nodeSteps(
-  distribution: Distribution,
-  criDockerd?: string,
-): Record<string, (lab: Lab) => Promise<void>> {
+export function nodeSteps(distribution: Distribution, criDockerd?: string): Record<string, Step> {
   const isK3s = distribution === 'k3s'
   const toDocker = isK3s ? use('docker', 'systemd') : criDockerd && rejoinWithDocker(criDockerd)
-  const steps: Record<string, Step> = {
+  return {
     ...{ create: create(distribution), again, verify },
     ...(isK3s ? { containerd: use('containerd', 'systemd') } : {}),
     'containerd-cgroupfs': use('containerd', 'cgroupfs'),
-    reboot,
+    reboot: reboot('cgroupfs'),
     ...(toDocker ? { docker: toDocker, 'docker-cgroupfs': use('docker', 'cgroupfs') } : {}),
     reset,
   }
-  return Object.fromEntries(
-    Object.entries(steps).map(([name, step]) => [name, (lab: Lab) => step(new Cluster(lab))]),
-  )
 }
+
+/** The steps of a single k3s server in a virtual machine. */
+export const serverSteps = { create: create('k3s'), again, reboot: reboot('systemd'), reset }

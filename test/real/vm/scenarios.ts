@@ -1,17 +1,23 @@
 import type { Lab } from '../../lab/lab.js'
+import { Cluster } from '../driver/cluster.js'
 import { options } from '../driver/options.js'
 import type { Scenario } from '../driver/scenario.js'
 import { demo, nestedSteps } from './nested.js'
-import { nodeSteps } from './node.js'
+import { nodeSteps, serverSteps } from './node.js'
 
 const vm = options.kvm ? 'kvm' : 'emulated'
-const open = (lab: Lab) => lab
+const open = (lab: Lab) => new Cluster(lab)
 
 export const vmScenarios = {
   'vm-k3s': {
     lab: { vm, nodes: 2, servers: 1, k3s: options.k3s },
     open,
     steps: nodeSteps('k3s'),
+  },
+  'vm-server': {
+    lab: { vm, vmKind: 'server', nodes: 1, servers: 1, k3s: options.k3s },
+    open,
+    steps: serverSteps,
   },
   'vm-kubeadm': {
     lab: { vm, nodes: 2, servers: 1, kubeadm: true, k3s: '' },
@@ -20,7 +26,7 @@ export const vmScenarios = {
   },
   'vm-nested': {
     lab: { vm, nodes: 1, servers: 0, k3s: '' },
-    open,
+    open: (lab: Lab) => lab,
     steps: { ...nestedSteps, ...(options.kvm ? { demo } : {}) },
   },
-} satisfies Record<string, Scenario>
+} satisfies Record<string, Scenario | Scenario<Cluster>>
