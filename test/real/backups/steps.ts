@@ -4,6 +4,7 @@ import { latestBackup } from '../defaults/backups.js'
 import { eventually } from '../driver/eventually.js'
 import type { ExampleCluster } from '../k3s/example.js'
 import { apply } from '../shared/apply.js'
+import { readStatus } from '../shared/status.js'
 import { configMapClient, whileWriting } from './writer.js'
 
 const data = '/var/lib/rancher/k3s'
@@ -11,6 +12,11 @@ const server = `${data}/server`
 const processOf = (cluster: ExampleCluster) => cluster.sh('server-1', 'systemctl show -P MainPID k3s')
 const scheduled = async (cluster: ExampleCluster) =>
   (await cluster.sh('server-1', `ls ${server}/tsplay`)).match(/scheduled-.*/g) ?? []
+
+async function expectRecentBackup(cluster: ExampleCluster, seconds: number): Promise<void> {
+  const { backup_age_seconds: age } = await readStatus(cluster)
+  assert.ok(age !== null && age < seconds, `the age of the newest backup is ${age}`)
+}
 
 async function expectWrites(
   cluster: ExampleCluster,
@@ -68,7 +74,7 @@ export async function scheduledSqlite(cluster: ExampleCluster): Promise<void> {
     await eventually(() =>
       cluster.sh('server-1', '[ "$(systemctl show -P ActiveState tsplay-backup)" = inactive ]'),
     )
-    assert.match(await cluster.play('status'), /backups: the newest on a server is \d+ minutes? old/)
+    await expectRecentBackup(cluster, 3600)
   })
   assert.equal(await processOf(cluster), before)
   const [name = ''] = await scheduled(cluster)
@@ -103,7 +109,9 @@ export const fullDisk = (cluster: ExampleCluster): Promise<void> =>
     assert.match(before.scheduled, /state\.db/)
     await whileWriting(cluster, async () => {
       await sh('! systemctl start tsplay-backup')
-      assert.match(await cluster.play('status'), /server-1: the last scheduled backup has failed/)
+      const finding = (await readStatus(cluster)).findings.find(({ code }) => code === 'scheduled-backup')
+      // An overdue backup has the same code.
+      assert.match(String(finding?.text), /server-1: .*failed/)
       await cluster.refuses('disk', 'backup', 'keep=1')
     })
     // The disk may also fill up after the check. Writes can fail at that moment.
@@ -127,5 +135,5 @@ export async function scheduledEtcd(cluster: ExampleCluster): Promise<void> {
   assert.equal(await cluster.sh('server-1', 'find /etc -name "tsplay-backup*"'), '')
   await eventually(() => cluster.sh('server-1', `ls ${server}/db/snapshots/etcd-snapshot-*[0-9]`))
   assert.match(await cluster.play('snapshots'), /etcd-snapshot-server-1/)
-  assert.match(await cluster.play('status'), /backups: the newest on a server is [012] minutes? old/)
+  await expectRecentBackup(cluster, 180)
 }

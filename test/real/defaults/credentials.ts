@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { runOrThrow } from '../../lab/run.js'
 import { eventually } from '../driver/eventually.js'
 import type { ExampleCluster } from '../k3s/example.js'
+import { readStatus } from '../shared/status.js'
 import { latestBackup } from './backups.js'
 
 const tokenFile = '/var/lib/rancher/k3s/server/token'
@@ -25,12 +26,11 @@ export async function emptyToken(cluster: ExampleCluster): Promise<void> {
   await cluster.refuses(reason, 'backup', 'sqlite=stop')
   await cluster.refuses(reason, 'stop')
   await cluster.sh('server-1', 'systemctl restart k3s; true')
-  await eventually(async () =>
-    assert.match(
-      await cluster.play('status'),
-      /token file of server-1 is empty.*failed to normalize server token/s,
-    ),
-  )
+  await eventually(async () => {
+    const diagnosis = (await readStatus(cluster)).diagnoses.find(({ cause }) => cause === 'token')
+    assert.deepEqual(diagnosis?.hosts, ['server-1'])
+    assert.match(String(diagnosis?.evidence), /failed to normalize server token/)
+  })
   const token = readFileSync(join(latestBackup(cluster).path, 'token'), 'utf8').trim()
   await cluster.sh('server-1', `echo '${token}' >${tokenFile} && service k3s restart`)
   await eventually(() => cluster.play('status', 'strict=true'))

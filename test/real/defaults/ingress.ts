@@ -4,6 +4,7 @@ import { eventually } from '../driver/eventually.js'
 import type { ExampleCluster } from '../k3s/example.js'
 import { leftovers } from '../k3s/leftovers.js'
 import { apply } from '../shared/apply.js'
+import { readStatus } from '../shared/status.js'
 import { expectNote } from './application.js'
 import { latestBackup } from './backups.js'
 
@@ -38,6 +39,8 @@ const moveNodePort = (cluster: ExampleCluster) =>
     `-n kube-system patch service traefik -p '{"spec":{"ports":[{"port":80,"nodePort":30081}]}}'`,
   )
 
+const statusWarnings = async (cluster: ExampleCluster) => (await readStatus(cluster)).warnings.join('\n')
+
 export async function webSources(cluster: ExampleCluster): Promise<void> {
   const { lab, hosts } = cluster
   const { address } = k3sHosts(lab)
@@ -45,12 +48,13 @@ export async function webSources(cluster: ExampleCluster): Promise<void> {
   for (const host of hosts) await lab.install(host, 'ufw', 'nftables')
   await cluster.sh('server-1', 'ufw allow 22/tcp && ufw --force enable')
   cluster.set({ firewall_web_from: [address(listed)] })
-  assert.match(await apply(cluster), /^PLAN\n(.+\n)*Warnings\n.*bypasses firewall_web_from/)
-  assert.match(await cluster.play('status'), /warning: .*bypasses firewall_web_from/)
+  assert.match(await apply(cluster), /^PLAN\n(.+\n)*Warnings\n.*firewall_web_enforce/)
+  assert.match(await statusWarnings(cluster), /firewall_web_from.*firewall_web_enforce/)
   await expectIngress(cluster, addresses, 'open')
 
   cluster.set({ firewall_web_enforce: true })
-  assert.doesNotMatch((await apply(cluster)) + (await cluster.play('status')), /bypass/)
+  assert.doesNotMatch(await apply(cluster), /bypass/)
+  assert.doesNotMatch(await statusWarnings(cluster), /firewall_web_from/)
   await expectIngress(cluster, addresses, 'restricted')
   const otherService = addresses.map((each) => `${each}/30080`)
   assert.deepEqual(await reached(cluster, stranger, otherService), otherService)
@@ -58,7 +62,7 @@ export async function webSources(cluster: ExampleCluster): Promise<void> {
 
   await moveNodePort(cluster)
   await cluster.sh('agent-1', 'systemctl enable --now nftables')
-  assert.match(await cluster.play('status'), /bypass firewall_web_from on server-1, agent-1/)
+  assert.match(await statusWarnings(cluster), /firewall_web_from.*server-1, agent-1/)
   await apply(cluster)
   await cluster.play('reboot', '--limit=agent-1')
   for (const action of ['status', 'reload', 'restart']) {

@@ -35,10 +35,10 @@ export async function createWithRustTools(cluster: ExampleCluster): Promise<void
   await cluster.play('cluster')
   await cluster.changesNothing('cluster')
   await eventually(() => cluster.play('status', 'strict=true'))
-  await assert.rejects(
-    cluster.play('status', 'ansible_become_user=missing'),
-    /become user missing does not exist/,
-  )
+  const words = ['status.yaml', '-e', 'ansible_become_user=missing', '--output=jsonl']
+  const { stdout } = await cluster.tsplay(words, { exitCodes: [2, 4] })
+  // The code alone would also fit a message of sudo-rs that tsplay does not recognize.
+  assert.match(stdout, /"code":"connect-become".*become user missing does not exist/)
 }
 
 export async function bundleAndReset(cluster: ExampleCluster): Promise<void> {

@@ -6,6 +6,7 @@ import type { ExampleCluster } from '../k3s/example.js'
 import { checkRelease } from '../k3s/release.js'
 import { claim } from '../objects/samples.js'
 import { apply } from '../shared/apply.js'
+import { readStatus } from '../shared/status.js'
 import { expectNote, note, route, setChart, writeChart } from './application.js'
 import { latestBackup } from './backups.js'
 
@@ -35,9 +36,10 @@ export async function application(cluster: ExampleCluster): Promise<void> {
 /** local-path cannot resize a volume. */
 export async function failedChart(cluster: ExampleCluster): Promise<void> {
   setChart(cluster, '2Gi')
-  assert.match(
-    await cluster.expectFailure('apply', '--yes'),
-    /notes.*only dynamically provisioned pvc can be resized/,
+  await cluster.failsWith(
+    ['objects-failed', 'notes', 'only dynamically provisioned pvc can be resized'],
+    'apply',
+    '--yes',
   )
   await expectNote(cluster)
   setChart(cluster, '1Gi')
@@ -63,7 +65,7 @@ export async function upgradeInUse(cluster: ExampleCluster): Promise<void> {
 
 export async function disableComponents(cluster: ExampleCluster): Promise<void> {
   await cluster.play('backup', 'sqlite=stop', `backup_dir=${cluster.dir}/backups`)
-  const loss = ['data-loss', 'IngressRoute default/by-hand'] as const
+  const loss = ['data-loss', 'IngressRoute default/by-hand', 'traefik', 'discard'] as const
   for (const vars of [
     { k3s_disable: ['traefik'] },
     { server_config_yaml: 'disable: runtimes,traefik' },
@@ -83,13 +85,10 @@ export async function disableComponents(cluster: ExampleCluster): Promise<void> 
 
   const others = { k3s_disable: ['coredns', 'servicelb', 'local-storage', 'metrics-server'] }
   const plan = (await cluster.play('apply', '--check', JSON.stringify(others))).split('\nPLAN\n')[1]!
-  assert.match(plan, /disabling coredns: .*Deployment kube-system\/coredns/)
-  assert.match(plan, /disabling servicelb: .*used by Service kube-system\/traefik/)
-  assert.match(
-    plan,
-    /disabling local-storage: .*StorageClass local-path.*used by PersistentVolumeClaim default\/notes/,
-  )
-  assert.match(plan, /disabling metrics-server: .*APIService/)
+  assert.match(plan, /coredns: .*Deployment kube-system\/coredns/)
+  assert.match(plan, /servicelb: .*used by Service kube-system\/traefik/)
+  assert.match(plan, /local-storage: .*StorageClass local-path.*used by PersistentVolumeClaim default\/notes/)
+  assert.match(plan, /metrics-server: .*APIService/)
   await expectNote(cluster)
 
   cluster.set({ k3s_disable: ['traefik'] })
@@ -119,12 +118,11 @@ export async function lostVolume(cluster: ExampleCluster): Promise<void> {
   cluster.set({ prune_nodes: true, discard_volumes: true })
   cluster.setAgents([])
   const output = await cluster.play('apply', '--yes')
-  assert.match(output, /inventory\.yaml:\d+:\d+: warning: 'prune_nodes' in the inventory/)
-  assert.match(output, /PLAN\n(.+\n)*.*'discard_volumes' in the inventory .*inventory\.yaml:\d+/)
-  const command = /PVC default\/notes is on agent-1, which left .* run kubectl (.*?),/.exec(
-    await cluster.play('status'),
-  )?.[1]
+  assert.match(output, /inventory\.yaml:\d+:\d+: warning: 'prune_nodes'.*\[consent\]/)
+  assert.match(output, /PLAN\n(.+\n)*.*'discard_volumes'.*inventory\.yaml:\d+/)
+  const warnings = async () => (await readStatus(cluster)).warnings.join('\n')
+  const command = /default\/notes.*agent-1.* kubectl (.*?),/.exec(await warnings())?.[1]
   assert.ok(command)
   await cluster.kubectl(`${command} --timeout=60s`)
-  await eventually(async () => assert.doesNotMatch(await cluster.play('status'), /which left/))
+  await eventually(async () => assert.doesNotMatch(await warnings(), /PVC/))
 }

@@ -11,7 +11,7 @@ import { stateOf } from '../../lab/lab.js'
 import { isolateNetwork } from '../../lab/network.js'
 import type { Cluster } from '../driver/cluster.js'
 import { eventually } from '../driver/eventually.js'
-import { installDocker, runWith, type Steps, singleHostArgs } from './hosts.js'
+import { changesNothing, failsWith, installDocker, runWith, type Steps, singleHostArgs } from './hosts.js'
 
 const host = 'server-1'
 const image = 'localhost:5999/node-test:lab'
@@ -93,12 +93,12 @@ const hostState = (cluster: Cluster) =>
     'docker ps -aq; docker images -q; crictl pods -q; crictl images -q; ls /etc/test-pods /var/lib; systemctl is-active kubelet',
   )
 
-/** Runs the conformance playbook and asserts that the host is unchanged. Returns the output and the image's parameters. */
-async function runConformance(cluster: Cluster, code: number, vars: object): Promise<string> {
+/** Asserts that `run` saves the results and leaves the host unchanged. Returns the image's parameters. */
+async function expectResults(cluster: Cluster, run: () => Promise<unknown>): Promise<string> {
   const results = join(cluster.dir, 'conformance')
   rmSync(results, { recursive: true, force: true })
   const before = await hostState(cluster)
-  const output = await play(cluster, code, vars)
+  await run()
   assert.equal(await hostState(cluster), before)
   const saved = join(results, readdirSync(results)[0]!)
   assert.deepEqual(readdirSync(saved, { recursive: true }).toSorted(), [
@@ -107,7 +107,7 @@ async function runConformance(cluster: Cluster, code: number, vars: object): Pro
     'logs/junit.xml',
     'output.log',
   ])
-  return `${output} given: ${readFileSync(join(saved, 'given'), 'utf8')}`
+  return readFileSync(join(saved, 'given'), 'utf8')
 }
 
 export const conformance = (k3s: string): Steps => ({
@@ -116,7 +116,7 @@ export const conformance = (k3s: string): Steps => ({
     const state = stateOf(lab.dir)
     await installDocker(cluster, host)
     await isolateNetwork(lab.dir, state)
-    assert.match(await play(cluster, 2, {}), /needs crictl, a running service kubelet/)
+    await failsWith(cluster, ['unfit-host', 'crictl', 'kubelet'], command(cluster, {}))
     const { folder, versions } = parseK3s(k3s)
     const work = cluster.pathOn(host, '/var/lib/lab')
     cpSync(join(folder!, versions[0]!, 'k3s'), join(work, 'k3s'), { dereference: true })
@@ -134,37 +134,33 @@ export const conformance = (k3s: string): Steps => ({
     assert.match(await play(cluster, 2, { conformance_focus: '[a' }), /must be a regular expression/)
     assert.match(await play(cluster, 2, { conformance_image: 'localhost:5999/none' }), /localhost:5999/)
     await cluster.sh(host, 'mkdir -p /var/lib/rancher/k3s/agent')
-    assert.match(await play(cluster, 2, {}), /this host is in a cluster/)
+    await failsWith(cluster, ['unfit-host', '/var/lib/rancher'], command(cluster, {}))
     await cluster.sh(host, 'rm -r /var/lib/rancher')
     assert.equal(await hostState(cluster), before)
   },
 
   async passes(cluster) {
-    assert.match(
-      await runConformance(cluster, 0, {}),
-      /2 of 2 tests passed.*no changes on .* given: focus,skip,\n/,
+    const given = await expectResults(cluster, async () =>
+      assert.match(await changesNothing(cluster, command(cluster, {})), /2 of 2 tests/),
     )
+    assert.equal(given, 'focus,skip,\n')
     const vars = {
       conformance_focus: '\\[Node\\] a|$b',
       conformance_skip: '',
       conformance_args: '--bearer-token=abcdef',
     }
     assert.equal(
-      (await runConformance(cluster, 0, vars)).split('given: ')[1],
+      await expectResults(cluster, () => play(cluster, 0, vars)),
       '\\[Node\\] a|$b,,--bearer-token=abcdef\n',
     )
   },
 
   async fails(cluster) {
-    assert.match(
-      await runConformance(cluster, 2, { conformance_focus: 'Failing' }),
-      /only 1 of 2 tests passed/,
-    )
-    assert.match(await runConformance(cluster, 2, { conformance_focus: 'None' }), /no test ran/)
-    assert.match(
-      await runConformance(cluster, 2, { conformance_focus: 'Slow', conformance_timeout: 15 }),
-      /did not end in time/,
-    )
+    const fails = (vars: object, name: string) =>
+      expectResults(cluster, () => failsWith(cluster, ['test-failed', name], command(cluster, vars)))
+    await fails({ conformance_focus: 'Failing' }, '1 of 2')
+    await fails({ conformance_focus: 'None' }, 'skip')
+    await fails({ conformance_focus: 'Slow', conformance_timeout: 15 }, 'conformance_timeout')
   },
 
   /** Checks that the next run cleans up after a killed run. */

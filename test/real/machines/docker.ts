@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { get } from 'node:https'
-import { join, resolve } from 'node:path'
+import { join } from 'node:path'
 import { json } from 'node:stream/consumers'
 import { parse } from 'yaml'
 import { systemdImage } from '../../lab/image.js'
@@ -12,7 +12,7 @@ import { labFiles } from '../../lab/paths.js'
 import type { Cluster } from '../driver/cluster.js'
 import { eventually } from '../driver/eventually.js'
 import { removeNameServers } from '../k3s/services.js'
-import { installDocker, runWith, type Steps, singleHostArgs } from './hosts.js'
+import { changesNothing, failsWith, installDocker, runWith, type Steps, singleHostArgs } from './hosts.js'
 
 const host = 'server-1'
 
@@ -49,16 +49,14 @@ const settings = (cluster: Cluster) => ({
   k3s_docker_server_args: '--disable=traefik,servicelb,metrics-server,local-storage',
 })
 
+const command = (cluster: Cluster, vars: object) => [
+  ...singleHostArgs(cluster, host),
+  ...['docker.yaml', '-e', JSON.stringify({ kubeconfig: join(cluster.dir, 'kubeconfig'), ...vars })],
+]
 const play = (cluster: Cluster, code: number, vars: object, ...options: string[]) =>
-  runWith(
-    cluster,
-    code,
-    ...singleHostArgs(cluster, host),
-    'docker.yaml',
-    '-e',
-    JSON.stringify({ kubeconfig: join(cluster.dir, 'kubeconfig'), ...vars }),
-    ...options,
-  )
+  runWith(cluster, code, ...command(cluster, vars), ...options)
+const rejects = (cluster: Cluster, vars: object, ...names: string[]) =>
+  failsWith(cluster, ['wrong-option', ...names], command(cluster, vars))
 
 const kubectl = (cluster: Cluster, words: string) =>
   cluster.sh(host, `docker exec -i k3s-server-1 kubectl ${words}`)
@@ -122,19 +120,18 @@ export const docker: Steps = {
       await play(cluster, 0, settings(cluster), '--check', '--diff'),
       /create from \S+ k3s-server-1/,
     )
-    assert.match(await play(cluster, 2, {}), /a new cluster needs a version/)
-    assert.match(
-      await play(cluster, 2, { ...settings(cluster), k3s_docker_name: 'bridge' }),
-      /tsplay has not made/,
+    await rejects(cluster, {}, 'version')
+    await rejects(
+      cluster,
+      { ...settings(cluster), k3s_docker_name: 'bridge' },
+      'network bridge',
+      'k3s_docker_name',
     )
     assert.match(
       await play(cluster, 2, { ...settings(cluster), k3s_docker_image: 'localhost:5999/none' }),
-      /could not pull/,
+      /pull localhost:5999\/none/,
     )
-    assert.match(
-      await play(cluster, 0, { k3s_docker_name: 'bridge', k3s_docker_state: 'absent' }),
-      /no changes on/,
-    )
+    await changesNothing(cluster, command(cluster, { k3s_docker_name: 'bridge', k3s_docker_state: 'absent' }))
     assert.equal(await listDockerObjects(cluster), before)
     assert.match(
       await play(cluster, 2, { ...settings(cluster), k3s_docker_server_args: '--nope' }),
@@ -148,16 +145,10 @@ export const docker: Steps = {
     const vars = { ...settings(cluster), k3s_docker_agents: 1, k3s_docker_publish: '8080:30080' }
     await play(cluster, 0, vars)
     await checkNodes(cluster, 'server-1', 'agent-1')
-    assert.match(await play(cluster, 0, vars), /no changes on/)
-    assert.match(await play(cluster, 0, {}), /--context docker-k3s-server-1 .*no changes on/)
-    assert.match(
-      await play(cluster, 2, { k3s_docker_servers: 3 }),
-      /k3s has servers 1, and only the number of agents/,
-    )
-    assert.match(
-      await play(cluster, 2, { ...vars, k3s_docker_name: 'second' }),
-      /k3s-server-1 uses port 6443/,
-    )
+    await changesNothing(cluster, command(cluster, vars))
+    assert.match(await changesNothing(cluster, command(cluster, {})), /--context docker-k3s-server-1\b/)
+    await rejects(cluster, { k3s_docker_servers: 3 }, 'servers 1')
+    await rejects(cluster, { ...vars, k3s_docker_name: 'second' }, 'k3s-server-1', '6443')
   },
 
   /** Checks that a pod on a new agent is reachable on a published port, and that its disruption budget blocks scaling down. */
@@ -205,7 +196,7 @@ export const docker: Steps = {
     )
     const { clusters, users, contexts } = kubeconfig(cluster)
     assert.deepEqual([clusters, users, contexts], [[unrelatedCluster], [], []])
-    assert.match(await play(cluster, 0, { k3s_docker_state: 'absent' }), /no changes on/)
+    await changesNothing(cluster, command(cluster, { k3s_docker_state: 'absent' }))
   },
 
   /** Creates a three-server cluster, and checks that it recovers from a Docker restart. */
@@ -221,7 +212,7 @@ export const docker: Steps = {
   /** Runs tsplay on the Docker host itself, as a non-root user. */
   async local(cluster) {
     for (const part of ['package.json', 'dist/runner', 'roles', 'playbooks'])
-      cpSync(resolve(import.meta.dirname, '../../..', part), cluster.pathOn(host, `/opt/tsplay/${part}`), {
+      cpSync(join(cluster.build.root, part), cluster.pathOn(host, `/opt/tsplay/${part}`), {
         recursive: true,
       })
     const tsplay =

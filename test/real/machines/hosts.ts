@@ -1,8 +1,10 @@
+import assert from 'node:assert/strict'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { labFiles } from '../../lab/paths.js'
 import type { Cluster } from '../driver/cluster.js'
 import { oneLine } from '../driver/program.js'
+import { expectProblem, type Refusal, readReport } from '../driver/report.js'
 import type { Scenario } from '../driver/scenario.js'
 
 export type Steps = Scenario<Cluster>['steps']
@@ -23,6 +25,19 @@ export function singleHostArgs(cluster: Cluster, host: string): string[] {
 /** Runs tsplay, asserts the exit code and returns the output as a single line. */
 export const runWith = async (cluster: Cluster, exitCode: number, ...words: string[]): Promise<string> =>
   oneLine((await cluster.run(words, { exitCodes: [exitCode] })).output)
+
+/** Asserts that tsplay fails with this problem. */
+export async function failsWith(cluster: Cluster, refusal: Refusal, words: readonly string[]): Promise<void> {
+  const { stdout } = await cluster.run([...words, '--output=jsonl'], { exitCodes: [2] })
+  expectProblem(readReport(stdout).problems, refusal)
+}
+
+/** Asserts that tsplay succeeds without a change. Returns its events as text. */
+export async function changesNothing(cluster: Cluster, words: readonly string[]): Promise<string> {
+  const { stdout } = await cluster.run([...words, '--output=jsonl'])
+  assert.deepEqual(readReport(stdout).changes, [])
+  return stdout
+}
 
 /** Installs Debian's Docker and gives the `debian` user access. Needs the package mirror, so call it before isolating the lab. */
 export async function installDocker(cluster: Cluster, host: string): Promise<void> {

@@ -12,7 +12,7 @@ import type { Cluster } from '../driver/cluster.js'
 import { eventually } from '../driver/eventually.js'
 import { readCluster } from '../driver/inventory.js'
 import { removeNameServers } from '../k3s/services.js'
-import { runWith, type Steps } from './hosts.js'
+import { changesNothing, failsWith, runWith, type Steps } from './hosts.js'
 import { applyMachines, sources, writeSettings } from './terraform.js'
 
 const [server, blue, green] = [['server-1'], ['agent-1', 'agent-2'], ['agent-3', 'agent-4']]
@@ -143,23 +143,17 @@ export const replacement: Steps = {
     await kubectl(cluster, deployment(String(image)))
     await eventually(async () => assert.match(await kubectl(cluster, 'get deployment web'), /2\/2/))
     await eventually(async () => assert.equal(await requestDeployment(cluster), 'hello\n'))
-    assert.match(await runWith(cluster, 2, ...command), /only 0 hosts that are not old: add 2/)
+    await failsWith(cluster, ['pool', 'web', 'add 2'], command)
     await applyMachines(cluster, { server, blue, green })
   },
 
   /** Checks that check mode and an invalid --limit change nothing, and that no node is removed while a new host is down. */
   async guards(cluster) {
     assert.match(await runWith(cluster, 0, ...command, '--check'), /web afterwards: agent-3, agent-4/)
-    assert.match(
-      await runWith(cluster, 2, ...command, '--limit', 'server,blue'),
-      /--limit excludes agent-3, agent-4/,
-    )
+    await failsWith(cluster, ['pool', '--limit', 'agent-3, agent-4'], [...command, '--limit', 'server,blue'])
     assert.deepEqual(await pool(cluster), ready(blue))
     await cluster.lab.cut('agent-4')
-    assert.match(
-      await runWith(cluster, 2, ...command),
-      /have not joined, or have failed: .*agent-4.*No node was removed/,
-    )
+    await failsWith(cluster, ['pool', 'not joined', 'agent-4'], command)
     await cluster.lab.boot('agent-4')
     assert.deepEqual((await pool(cluster)).slice(0, 2), ready(blue))
   },
@@ -193,9 +187,9 @@ export const replacement: Steps = {
 
   /** Checks that a second run changes nothing, and neither does cluster.yaml after the old hosts are destroyed. */
   async again(cluster) {
-    assert.match(await runWith(cluster, 0, ...command), /no changes on /)
+    await changesNothing(cluster, command)
     await applyMachines(cluster, { server, green })
-    assert.match(await runWith(cluster, 0, ...sources, 'cluster.yaml'), /no changes on /)
+    await changesNothing(cluster, [...sources, 'cluster.yaml'])
   },
 
   /** Switches back to blue, and stops a new node after its first readiness check. The old nodes must remain, uncordoned. */

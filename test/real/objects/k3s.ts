@@ -1,10 +1,20 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect } from 'vitest'
+import { runTsplay } from '../driver/program.js'
+import { expectProblem, type Refusal, readReport } from '../driver/report.js'
 import { charts } from './charts.js'
 import { awaitGate, endGate, gate } from './interruptions.js'
 import { manifests, patiently } from './manifests.js'
 import { claim, hook, idlePod, map, object } from './samples.js'
 import { documents, type Site } from './site.js'
+
+async function failsWith(site: Site, refusal: Refusal, vars: object): Promise<void> {
+  const { program, dir, command } = site.place
+  const call = { program, cwd: dir, logDir: dir, exitCodes: [2], env: site.env }
+  site.request(vars)
+  const { stdout } = await runTsplay([...command, '-i', site.inventory, '--output=jsonl'], call)
+  expectProblem(readReport(stdout).problems, refusal)
+}
 
 async function extraManifests(site: Site): Promise<void> {
   const extra = (...objects: object[]) => ({
@@ -14,7 +24,7 @@ async function extraManifests(site: Site): Promise<void> {
   await site.apply(extra(map('x-foreign'), map('x-moved'), map('x-dropped'), map('x-last'), claim('x-data')))
   const staying = 'cm/x-foreign cm/x-moved pvc/x-data'
   const before = await site.uids(staying)
-  expect(await site.fails(extra())).toContain('extra.yaml is empty, but had objects')
+  await failsWith(site, ['objects-refused', 'extra.yaml', 'empty'], extra())
   await site.apply({ ...extra(map('x-last', '2')), ...manifests(map('x-moved')) })
   expect([(await site.get('cm/x-last')).data.value, await site.uids(`${staying} cm/x-dropped`)]).toEqual([
     '2',
@@ -52,18 +62,17 @@ async function chartConfigs(site: Site): Promise<void> {
   const tuned = charts(site.chart('tuned', [claim('tuned')]))
   await site.apply(tuned)
   const before = await site.uids('pvc/tuned')
-  expect(await site.fails({ ...tuned, ...manifests(config([claim('tuned', '2Mi')])) })).toMatch(
-    /tuned has failed: .*immutable/,
-  )
+  await failsWith(site, ['objects-failed', 'tuned', 'immutable'], {
+    ...tuned,
+    ...manifests(config([claim('tuned', '2Mi')])),
+  })
   await site.apply(tuned)
   expect([await site.uids('pvc/tuned'), await site.uids('helmchartconfig/tuned -n kube-system')]).toEqual([
     before,
     [],
   ])
   await site.create(config([claim('tuned')]))
-  expect(await site.expectEmptyPlan()).toContain(
-    'HelmChartConfig kube-system/tuned lets k3s uninstall the chart',
-  )
+  expect(await site.expectEmptyPlan()).toMatch(/HelmChartConfig kube-system\/tuned .*spec\.failurePolicy/)
 }
 
 async function slowChart(site: Site): Promise<void> {

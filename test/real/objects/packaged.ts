@@ -32,7 +32,7 @@ async function disableTraefik(site: Site): Promise<void> {
   expect(output).toContain('the deletion of Service kube-system/traefik hangs')
   expect(output).not.toMatch(/waiting for chart traefik|is not installed yet/)
   await expect.poll(service, patiently).toContain('deletionTimestamp')
-  const [, remedy] = /traefik waits for its load balancer.*?kubectl (patch .*?}}')/.exec(
+  const [, remedy] = /Service kube-system\/traefik.*?kubectl (patch .*?}}')/.exec(
     await site.run(0, ['status']),
   )!
   await site.kubectl(remedy!)

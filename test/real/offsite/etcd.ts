@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { copyFileSync, readdirSync, readFileSync, rmSync, truncateSync } from 'node:fs'
 import { join } from 'node:path'
 import { eventually } from '../driver/eventually.js'
+import { expectProblem, type Refusal, readReport } from '../driver/report.js'
 import { keeper, type LossyCluster } from '../losses/cluster.js'
 import { expectRecovery, type Site } from './site.js'
 import { bucket, keys } from './store.js'
@@ -39,22 +40,14 @@ const restore = (cluster: LossyCluster, snapshot: string, ...more: string[]): st
   ...more,
 ]
 
-/** Asserts that a restore fails with this code and cause, and stops no node. */
-async function expectRefusal(
-  { cluster }: Site,
-  code: string,
-  cause: RegExp,
-  ...words: [string, ...string[]]
-) {
+/** Asserts that a restore fails with this problem, and stops no node. */
+async function expectRefusal({ cluster }: Site, refusal: Refusal, ...words: [string, ...string[]]) {
   const processes = () => cluster.onAll('systemctl show -P MainPID k3s k3s-agent')
   const before = await processes()
-  const { output } = await cluster.tsplay([...restore(cluster, ...words), '--output=jsonl'], {
+  const { stdout } = await cluster.tsplay([...restore(cluster, ...words), '--output=jsonl'], {
     exitCodes: [2],
   })
-  assert.match(
-    output,
-    new RegExp(`"code":"${code}"[^\\n]*${cause.source}|${cause.source}[^\\n]*"code":"${code}"`),
-  )
+  expectProblem(readReport(stdout).problems, refusal)
   assert.deepEqual(await processes(), before)
 }
 
@@ -94,18 +87,18 @@ export const etcdSteps: Record<string, (site: Site) => Promise<void>> = {
   async wrongKey(site) {
     const wrong = (key: string) =>
       ['-e', JSON.stringify({ snapshot_s3: { [key]: 'PLANTED-wrong' } })] as const
-    await expectRefusal(site, 'bucket', /SignatureDoesNotMatch/, whole, ...wrong('secret-key'))
-    await expectRefusal(site, 'bucket', /InvalidAccessKeyId/, whole, ...wrong('access-key'))
+    await expectRefusal(site, ['bucket', 'SignatureDoesNotMatch'], whole, ...wrong('secret-key'))
+    await expectRefusal(site, ['bucket', 'InvalidAccessKeyId'], whole, ...wrong('access-key'))
   },
 
-  truncatedObject: (site) => expectRefusal(site, 'unusable-backup', /is damaged/, truncated),
+  truncatedObject: (site) => expectRefusal(site, ['unusable-backup', truncated, 'damaged'], truncated),
 
   async deadBucket(site) {
     const { cluster, store } = site
     await store.stop()
-    await expectRefusal(site, 'bucket', /Failed to connect/, whole)
-    await eventually(async () => assert.match(await backupFindings(site), /upload to S3 has failed/))
-    assert.match((await cluster.tsplay(['snapshots'])).output, /in S3 are not listed/)
+    await expectRefusal(site, ['bucket', 'Failed to connect'], whole)
+    await eventually(async () => assert.match(await backupFindings(site), /S3/))
+    expectProblem((await cluster.report('snapshots')).warnings, 'bucket')
     await cluster.tsplay(restore(cluster, 'latest'))
     await cluster.expectData()
     await store.start()
@@ -135,10 +128,8 @@ export const etcdSteps: Record<string, (site: Site) => Promise<void>> = {
     const servers = ['server-2', 'server-3', 'server-4']
     await cluster.reinstall(servers)
     cluster.setGroups(servers, [])
-    assert.match(
-      (await cluster.tsplay(['plan', '--output=jsonl'])).output,
-      /snapshots of another cluster, which the new one will prune/,
-    )
+    const { output } = await cluster.tsplay(['plan', '--output=jsonl'])
+    expectProblem(readReport(output).warnings, ['bucket', 'etcd-s3-folder', 'latest'])
     cluster.setGroups(servers, [keeper])
   },
 
