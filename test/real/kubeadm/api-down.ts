@@ -3,6 +3,7 @@ import { readdirSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import type { Cluster } from '../driver/cluster.js'
 import { eventually } from '../driver/eventually.js'
+import { readStatus } from '../shared/status.js'
 
 /** Leaves the only API server as a run with a misspelt flag does. */
 export async function breakApi(cluster: Cluster, flag: string): Promise<void> {
@@ -38,10 +39,13 @@ export async function apiDown(cluster: Cluster): Promise<void> {
 /** Reads the certificates of a cluster with one server, and resets it, while its API is down. */
 export async function resetWithoutApi(cluster: Cluster): Promise<void> {
   await breakApi(cluster, '--last-typo')
-  assert.match(
-    await cluster.play('status'),
-    /cause: kube-apiserver does not run on server-1\n.*unknown flag: --last-typo/,
+  const { diagnoses } = await readStatus(cluster)
+  const crash = diagnoses.find(
+    ({ cause, summary }) => cause === 'crash' && summary.includes('kube-apiserver'),
   )
+  assert.ok(crash, JSON.stringify(diagnoses))
+  assert.deepEqual(crash.hosts, ['server-1'])
+  assert.match(crash.evidence.join(), /unknown flag: --last-typo/)
   assert.match(await cluster.play('certificates'), /server-1 +\/etc\/kubernetes/)
   await cluster.play('reset', 'confirm=yes')
   await cluster.onAll('test ! -e /etc/kubernetes/kubelet.conf')

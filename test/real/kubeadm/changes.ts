@@ -10,7 +10,9 @@ import { applyWithoutAgent } from '../shared/absent.js'
 import { apply } from '../shared/apply.js'
 import { requestCanary, secret } from '../shared/canaries.js'
 import { randomOperations } from '../shared/random/random.js'
+import { readStatus } from '../shared/status.js'
 import { create } from './daily.js'
+import { readPlan } from './plans.js'
 
 const apiManifest = '/etc/kubernetes/manifests/kube-apiserver.yaml'
 
@@ -98,7 +100,8 @@ export async function driver(cluster: Cluster): Promise<void> {
   await cluster.play('cluster')
   cluster.set({ cgroup_driver: 'cgroupfs' })
   await cluster.play('cluster')
-  assert.match(await cluster.play('status'), /cgroup driver: cgroupfs \(containerd\)\n/)
+  for (const host of (await readStatus(cluster)).hosts)
+    assert.deepEqual(host.reachable && [host.cgroup_driver, host.runtime], ['cgroupfs', 'containerd'])
 }
 
 export async function certificates(cluster: Cluster): Promise<void> {
@@ -109,6 +112,7 @@ export async function certificates(cluster: Cluster): Promise<void> {
     )
   const before = await servedSerials()
   await cluster.refuses('certificates', 'certificates', 'min_days=400')
+  assert.match(await cluster.play('certificates', 'all=true'), /apiserver\.crt/)
   await cluster.play('certificates', 'rotate=true')
   for (const serial of await servedSerials()) assert.ok(!before.includes(serial))
 }
@@ -157,10 +161,10 @@ export async function removedApi(cluster: Cluster): Promise<void> {
   await cluster.play('cluster')
   const before = cluster.vars
   await selectNextRelease(cluster)
-  const plan = async () => (await cluster.play('upgrade', '--check')).replace(/\s+/g, ' ')
-  assert.doesNotMatch(await plan(), /removes validatingadmissionpolicies|metrics of/)
+  const warnings = async () => (await readPlan(cluster, 'upgrade')).warnings.join('\n')
+  assert.doesNotMatch(await warnings(), /validatingadmissionpolicies|metrics/)
   await cluster.kubectl(`get --raw=/apis/${api}/validatingadmissionpolicies`)
-  assert.match(await plan(), /PLAN.* removes validatingadmissionpolicies of .* by server-1 since \d{4}-/)
+  assert.match(await warnings(), /validatingadmissionpolicies .* server-1 .*\d{4}-/)
   cluster.set(before)
 }
 

@@ -3,6 +3,7 @@ import type { Cluster } from '../driver/cluster.js'
 import { eventually } from '../driver/eventually.js'
 import { createCanaries } from '../shared/canaries.js'
 import { useDownloads } from './downloads.js'
+import { readPlan } from './plans.js'
 
 export const listing = "find /etc /opt /usr/local /var/lib/dpkg -xdev -printf '%p %T@\\n' | sort | sha256sum"
 
@@ -31,10 +32,17 @@ export async function plan(cluster: Cluster): Promise<void> {
       scheduler: { extraArgs: { 'a-secret': 'S3CRET' } },
     },
   }
-  const output = await cluster.play('cluster', '--check', '--diff', JSON.stringify(edit))
-  assert.match(output, /kubelet\.maxPods: \(not set\) → 99/)
-  assert.match(output, /1\. restart server-1 \(control plane\)\n[\s\S]*restart agent-1 \(kubelet\)/)
-  assert.doesNotMatch(output, /S3CRET/)
+  const { settings, steps } = await readPlan(cluster, 'cluster', JSON.stringify(edit))
+  const maxPods = settings.find(({ name }) => name === 'kubelet.maxPods')
+  assert.deepEqual([maxPods?.before, maxPods?.after], [null, '99'])
+  assert.deepEqual(steps[0], { action: 'restart', nodes: ['server-1'], note: 'control plane' })
+  assert.ok(
+    steps.some(
+      ({ action, nodes, note }) => action === 'restart' && nodes.includes('agent-1') && note === 'kubelet',
+    ),
+    JSON.stringify(steps),
+  )
+  assert.doesNotMatch(await cluster.play('cluster', '--check', '--diff', JSON.stringify(edit)), /S3CRET/)
 }
 
 export async function verify(cluster: Cluster): Promise<void> {

@@ -2,7 +2,9 @@ import assert from 'node:assert/strict'
 import type { Cluster } from '../driver/cluster.js'
 import { eventually } from '../driver/eventually.js'
 import { latestBackup } from '../shared/backups.js'
+import { readStatus } from '../shared/status.js'
 import { breakApi } from './api-down.js'
+import { readPlan } from './plans.js'
 
 const server = 'server-1'
 const manifests = '/etc/kubernetes/manifests'
@@ -10,8 +12,6 @@ const manifests = '/etc/kubernetes/manifests'
 const withSettings = (cluster: Cluster, variable: string, settings: object) => ({
   [variable]: { ...(cluster.vars[variable] as object), ...settings },
 })
-
-const oneLine = async (output: Promise<string>): Promise<string> => (await output).replace(/\s+/g, ' ')
 
 export async function bare(cluster: Cluster): Promise<void> {
   cluster.set({ firewall_enable: false, api_vip: undefined })
@@ -30,10 +30,8 @@ export async function copiedManifest(cluster: Cluster): Promise<void> {
 export async function deletedProxy(cluster: Cluster): Promise<void> {
   await cluster.kubectl('-n kube-system delete daemonset kube-proxy')
   cluster.set(withSettings(cluster, 'kubeadm_cluster_config', { certificateValidityPeriod: '8000h' }))
-  assert.match(
-    await oneLine(cluster.play('cluster', '--check')),
-    /PLAN.*DaemonSet kube-system\/kube-proxy.*proxy.disabled/,
-  )
+  const { warnings } = await readPlan(cluster, 'cluster')
+  assert.match(warnings.join('\n'), /DaemonSet kube-system\/kube-proxy.*proxy.disabled/)
   const disabled = withSettings(cluster, 'kubeadm_cluster_config', { proxy: { disabled: true } })
   assert.doesNotMatch(
     await cluster.play('cluster', JSON.stringify(disabled)),
@@ -45,10 +43,7 @@ export async function deletedProxy(cluster: Cluster): Promise<void> {
 export async function failedProbes(cluster: Cluster): Promise<void> {
   const apiServer = { extraArgs: { 'anonymous-auth': 'false' } }
   const settings = JSON.stringify(withSettings(cluster, 'kubeadm_cluster_config', { apiServer }))
-  assert.match(
-    await cluster.expectFailure('cluster', settings),
-    /kube-apiserver fails its \w+Probe.*status 401/,
-  )
+  await cluster.failsWith(['node-failed', 'kube-apiserver', 'Probe', 'status 401'], 'cluster', settings)
   assert.doesNotMatch(cluster.read(server, `${manifests}/kube-apiserver.yaml`), /anonymous-auth/)
   assert.equal(await cluster.sh(server, 'curl -sk --noproxy 127.0.0.1 https://127.0.0.1:6443/livez'), 'ok')
 }
@@ -65,14 +60,12 @@ export async function deadRestore(cluster: Cluster): Promise<void> {
 export async function kubeletSettings(cluster: Cluster): Promise<void> {
   const settings = { serverTLSBootstrap: true, cpuManagerPolicy: 'static', reservedSystemCPUs: '0' }
   cluster.set(withSettings(cluster, 'kubeadm_kubelet_config', settings))
-  assert.match(
-    await oneLine(cluster.play('cluster', '--check')),
-    /PLAN.*cpu_manager_state.*with serverTLSBootstrap/,
-  )
+  const { warnings } = await readPlan(cluster, 'cluster')
+  assert.match(warnings.join('\n'), /cpu_manager_state.*serverTLSBootstrap/s)
   await cluster.sh(server, 'rm /var/lib/kubelet/cpu_manager_state')
   await cluster.play('cluster')
   await cluster.sh(server, 'grep -q static /var/lib/kubelet/cpu_manager_state')
-  const status = await oneLine(cluster.play('status'))
+  const status = JSON.stringify(await readStatus(cluster))
   await cluster.kubectl(/certificate approve csr-\w+/.exec(status)?.[0] ?? assert.fail(status))
   await eventually(() => cluster.kubectl('-n kube-system logs --tail=1 -l component=etcd'))
 }

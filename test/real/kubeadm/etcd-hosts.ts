@@ -6,7 +6,9 @@ import { runOrThrow } from '../../lab/run.js'
 import type { Cluster } from '../driver/cluster.js'
 import { tsplayApply } from '../shared/apply.js'
 import { latestBackup } from '../shared/backups.js'
+import { readStatus } from '../shared/status.js'
 import { check, create, reset } from './daily.js'
+import { readPlan } from './plans.js'
 import { serve } from './repository.js'
 
 const release = `v${etcdTag.split('-')[0]}`
@@ -14,8 +16,6 @@ const [first, later] = [
   ['agent-2', 'agent-3', 'agent-4'],
   ['agent-3', 'agent-4', 'agent-5'],
 ]
-const addressOf = (cluster: Cluster, host: string) =>
-  cluster.lab.hosts.find(({ name }) => name === host)!.address
 const folderOf = (cluster: Cluster) => join(cluster.dir, 'etcd', release)
 
 function setEtcd(cluster: Cluster, hosts: readonly string[], vars: object = {}): void {
@@ -44,7 +44,7 @@ async function expectMembers(cluster: Cluster, hosts: readonly string[]): Promis
   assert.deepEqual(lines.map((line) => line.replace(/^\w+, started, (\S+), .*false$/, '$1')).sort(), hosts)
   const read = '/opt/tsplay-etcd/etcdctl get --consistency=s --keys-only /registry/secrets/default/canary'
   for (const key of await cluster.onAll(read, [...hosts])) assert.match(key, /canary/)
-  const endpoints = hosts.map((host) => `https://${addressOf(cluster, host)}:2379`).sort()
+  const endpoints = hosts.map((host) => `https://${cluster.addressOf(host)}:2379`).sort()
   assert.ok(
     (await cluster.sh('server-1', 'pgrep -a kube-apiserver')).includes(`--etcd-servers=${endpoints} `),
   )
@@ -54,7 +54,7 @@ async function expectMembers(cluster: Cluster, hosts: readonly string[]): Promis
 export async function etcdCreate(cluster: Cluster): Promise<void> {
   await packRelease(cluster)
   setEtcd(cluster, first)
-  assert.match(await cluster.expectFailure('cluster'), /etcd.local .* has no effect/)
+  await cluster.refuses(['wrong-setting', 'etcd.local', 'kubeadm_etcd_args'], 'cluster')
   cluster.set({
     kubeadm_cluster_config: { ...(cluster.vars.kubeadm_cluster_config as object), etcd: undefined },
   })
@@ -62,7 +62,7 @@ export async function etcdCreate(cluster: Cluster): Promise<void> {
   await check(cluster)
   await create(cluster)
   await expectMembers(cluster, first)
-  const request = `curl -sk -m 3 -o /dev/null https://${addressOf(cluster, first[0]!)}:2379/version; echo $?`
+  const request = `curl -sk -m 3 -o /dev/null https://${cluster.addressOf(first[0]!)}:2379/version; echo $?`
   assert.match(await cluster.sh('server-1', request), /^(35|55|56)$/)
   assert.equal(await cluster.sh('agent-1', request), '28')
   assert.equal(await cluster.sh('server-1', 'pgrep -x etcd || true'), '')
@@ -71,18 +71,22 @@ export async function etcdCreate(cluster: Cluster): Promise<void> {
 /** Cuts a member off, and replaces it with another host, which downloads etcd. */
 export async function etcdReplace(cluster: Cluster): Promise<void> {
   await cluster.lab.cut('agent-2')
-  assert.match(await cluster.play('status'), /etcd: 2 of 3 members vote[\s\S]*agent-2: unreachable/)
-  assert.match(
-    await cluster.expectFailure('reboot', 'with_etcd=true', '--limit=agent-3'),
-    /etcd member agent-2 .* does not work/,
-  )
+  const { etcd, problems } = await readStatus(cluster)
+  assert.deepEqual([etcd?.voting, etcd?.members], [2, 3])
+  assert.ok(problems.includes('agent-2: unreachable'), problems.join('\n'))
+  await cluster.refuses(['member-down', 'agent-2'], 'reboot', 'with_etcd=true', '--limit=agent-3')
   await cluster.refuses(['needs-host', 'agent-2'], 'preflight')
   const { url, close } = await serve(cluster, folderOf(cluster))
   try {
     setEtcd(cluster, later, { airgap_dir: null, kubeadm_etcd_mirror: url })
-    assert.match(
-      await cluster.play('cluster', '--check'),
-      /1\. remove agent-2 .*\n.*2\. join agent-5 \(etcd\)/,
+    const { steps } = await readPlan(cluster, 'cluster')
+    // The name of a leaving member is followed by its address.
+    assert.deepEqual(
+      steps.slice(0, 2).map(({ action, nodes, note }) => [action, nodes.join().split(' ')[0], note]),
+      [
+        ['leave', 'agent-2', 'etcd'],
+        ['join', 'agent-5', 'etcd'],
+      ],
     )
     await cluster.refuses(['stale-plan', 'agent-2'], 'cluster', '{"tsplay_approved":[]}')
     await tsplayApply(cluster, '--yes')

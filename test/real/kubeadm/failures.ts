@@ -8,8 +8,7 @@ import { waitFor } from '../../lab/run.js'
 import type { Cluster } from '../driver/cluster.js'
 import { eventually } from '../driver/eventually.js'
 import { latestBackup } from '../shared/backups.js'
-import { createCanaries } from '../shared/canaries.js'
-import { imageOf } from '../shared/in-use.js'
+import { busybox, createCanaries } from '../shared/canaries.js'
 
 /** Creates a cluster, killing the run once during init and once while the second server joins. */
 export async function killed(cluster: Cluster): Promise<void> {
@@ -50,11 +49,12 @@ export async function failover(cluster: Cluster): Promise<void> {
 /** Reinstalls the first server. It must replace its etcd member instead of creating a second cluster. */
 export async function replace(cluster: Cluster): Promise<void> {
   const [first] = cluster.servers as [string]
+  const readCa = () => cluster.sh(first, 'cat /etc/kubernetes/pki/ca.crt')
+  const ca = await readCa()
   await cluster.lab.fresh(first)
-  assert.match(
-    await cluster.expectFailure('cluster', `--limit=${first}`),
-    /(etcd|the API server) is unreachable|does not respond|no API server is reachable, so no host|without --limit/,
-  )
+  // The run also asks the servers that the limit excludes.
+  await cluster.play('cluster', `--limit=${first}`)
+  assert.equal(await readCa(), ca)
   await cluster.play('cluster')
 }
 
@@ -62,7 +62,7 @@ export async function replace(cluster: Cluster): Promise<void> {
 export async function hungKubelet(cluster: Cluster): Promise<void> {
   const agent = cluster.agents.at(-1)!
   const overrides = `--overrides='{"spec":{"nodeName":"${agent}"}}'`
-  await cluster.kubectl(`run resident --image=${await imageOf(cluster)} ${overrides} -- sleep 86399`)
+  await cluster.kubectl(`run resident --image=${await busybox(cluster)} ${overrides} -- sleep 86399`)
   await cluster.kubectl('wait --for=condition=Ready pod/resident --timeout=120s')
   await cluster.sh(agent, 'pkill -STOP -x kubelet')
   assert.match(await cluster.play('remove-node', `node=${agent}`), /could not drain node/)
@@ -74,7 +74,7 @@ export async function shrink(cluster: Cluster): Promise<void> {
   for (const host of cluster.servers.slice(0, -1)) {
     await cluster.play('remove-node', `node=${host}`)
     cluster.setGroups(cluster.servers.slice(1), cluster.agents)
-    const { address } = cluster.lab.hosts.find(({ name }) => name === host)!
+    const address = cluster.addressOf(host)
     for (const server of cluster.servers)
       assert.ok(!cluster.read(server, '/etc/haproxy/tsplay-api.cfg').includes(`${address}:`))
   }

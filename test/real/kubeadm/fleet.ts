@@ -45,7 +45,7 @@ export class Fleet {
   async up(files: Readonly<Record<string, string>>): Promise<void> {
     const { cluster, dir } = this
     const vars = {
-      ansible_host: this.host(machine).address,
+      ansible_host: cluster.addressOf(machine),
       ansible_port: 2200,
       ansible_user: '{{ inventory_hostname }}',
       ansible_ssh_common_args: `-o UserKnownHostsFile=${labFiles(cluster.lab.dir).knownHosts}`,

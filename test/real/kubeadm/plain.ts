@@ -7,7 +7,7 @@ import { containerdConfig, kubeadmVariables } from '../../lab/kubeadm/settings.j
 import { stateOf } from '../../lab/lab.js'
 import type { Cluster } from '../driver/cluster.js'
 import { createCanaries } from '../shared/canaries.js'
-import { importImages, installContainerd, makeRepository, rootOf } from './repository.js'
+import { importImages, installContainerd, makeRepository } from './repository.js'
 
 const write = (path: string, text: string): string =>
   `mkdir -p "$(dirname ${path})" && cat >${path} <<'END'\n${text}\nEND\n`
@@ -38,7 +38,7 @@ export function podNetwork({ lab }: Cluster, host: string): string {
 async function prepareHost(cluster: Cluster, host: string, packages: string): Promise<void> {
   await installContainerd(cluster, host)
   for (const name of ['kubeadm', 'kubelet', 'kubectl'])
-    copyFileSync(join(packages, `${name}.deb`), join(rootOf(cluster, host), `srv/${name}.deb`))
+    copyFileSync(join(packages, `${name}.deb`), cluster.pathOn(host, `srv/${name}.deb`))
   await cluster.sh(
     host,
     `set -e
@@ -60,7 +60,7 @@ function configuration(cluster: Cluster): string {
     ...component,
     extraArgs: Object.entries(component.extraArgs).map(([name, value]) => ({ name, value: String(value) })),
   })
-  const { address } = cluster.lab.hosts.find(({ name }) => name === cluster.servers[0])!
+  const address = cluster.addressOf(cluster.servers[0]!)
   return [
     {
       ...{ apiVersion: 'kubeadm.k8s.io/v1beta4', kind: 'ClusterConfiguration' },

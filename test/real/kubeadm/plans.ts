@@ -1,7 +1,9 @@
+import assert from 'node:assert/strict'
 import type { Step, Summary } from '../../../roles/kube_plan/lib/summary.js'
 import { k3sHosts } from '../../lab/k3s/hosts.js'
 import type { Lab } from '../../lab/lab.js'
 import { Cluster } from '../driver/cluster.js'
+import type { Report } from '../driver/report.js'
 
 const operations = /^(cluster|upgrade|certificates|reboot|patch|scale|remove-node|replace|restore|reset)$/
 const disrupting = [
@@ -18,6 +20,14 @@ const disrupting = [
 ]
 const kubeletEvent = 'systemd.*: (Started|Stopping) kubelet'
 const containerEvent = 'CreateContainer.*Name:(etcd|kube-apiserver),.*returns'
+
+const planIn = ({ summaries }: Report) =>
+  summaries.find(({ title }) => title === 'Plan')?.data as Summary | undefined
+
+/** Runs a playbook in check mode, and returns the data of its plan. */
+export async function readPlan(cluster: Cluster, playbook: string, ...words: string[]): Promise<Summary> {
+  return planIn(await cluster.report(playbook, ...words, '--check')) ?? assert.fail(`${playbook} has no plan`)
+}
 
 /** Returns the host of each event in the journals since a time, in order. */
 async function logged(lab: Lab, since: number, event: string): Promise<string[]> {
@@ -60,9 +70,7 @@ export class PlannedCluster extends Cluster {
 
   override async play(playbook: string, ...words: string[]): Promise<string> {
     if (!operations.test(playbook) || words.includes('--check')) return super.play(playbook, ...words)
-    const lines = (await super.play(playbook, ...words, '--check', '--output=jsonl')).split('\n')
-    const { summaries = [] } = JSON.parse(lines.find((line) => line.includes('"type":"run_finished"'))!)
-    const plan: Summary | undefined = summaries.find(({ title }: { title: string }) => title === 'Plan')?.data
+    const plan = planIn(await this.report(playbook, ...words, '--check'))
     const steps = (plan?.steps ?? []).filter(({ action }) => disrupting.includes(action))
     const since = Date.now() / 1000
     const output = await super.play(playbook, ...words)

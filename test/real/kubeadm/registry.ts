@@ -8,6 +8,7 @@ import { stateOf } from '../../lab/lab.js'
 import type { Cluster } from '../driver/cluster.js'
 import { eventually } from '../driver/eventually.js'
 import { registryImage, selfSigned } from './oci.js'
+import { readPlan } from './plans.js'
 import { filesOf } from './repository.js'
 
 const login = { username: 'pull', password: 'pa"ss-of-the-registry' }
@@ -54,11 +55,15 @@ export async function registry(cluster: Cluster): Promise<void> {
   }
   try {
     cluster.set(settings)
+    const { steps } = await readPlan(cluster, 'cluster')
+    assert.ok(
+      steps.some(({ action, note }) => action === 'restart' && note === 'container runtime'),
+      JSON.stringify(steps),
+    )
     const output = [
       await cluster.play('cluster', '--check', '--diff'),
       await cluster.play('cluster', '--diff', '-vv'),
     ]
-    assert.match(output[0]!, /restart.*\(container runtime\)/)
     assert.doesNotMatch(output.join(), /of-the-registry/)
     assert.deepEqual(await processes(), before)
     await cluster.kubectl('run private --image=shop.invalid/busybox:1 --command -- sleep 999')

@@ -15,9 +15,6 @@ export async function filesOf({ vars }: Cluster): Promise<string> {
   return join(await kubeadmFolder(release, console.error), release, arch)
 }
 
-export const rootOf = (cluster: Cluster, host: string): string =>
-  cluster.lab.hosts.find(({ name }) => name === host)!.root
-
 const agentImages = ['pause', 'kube-proxy', 'busybox', 'coredns']
 const serverImages = [...agentImages, 'etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler']
 
@@ -30,7 +27,7 @@ export const installContainerd = (cluster: Cluster, host: string): Promise<strin
 
 export async function importImages(cluster: Cluster, host: string): Promise<void> {
   for (const name of cluster.servers.includes(host) ? serverImages : agentImages)
-    copyFileSync(join(await filesOf(cluster), `${name}.tar`), join(rootOf(cluster, host), `srv/${name}.tar`))
+    copyFileSync(join(await filesOf(cluster), `${name}.tar`), cluster.pathOn(host, `srv/${name}.tar`))
   await cluster.sh(
     host,
     'for file in /srv/*.tar; do ctr -n k8s.io images import $file && rm $file || exit; done',

@@ -1,6 +1,9 @@
 import assert from 'node:assert/strict'
+import { basename } from 'node:path'
 import type { Cluster } from '../driver/cluster.js'
 import { eventually } from '../driver/eventually.js'
+import { latestBackup } from '../shared/backups.js'
+import { readStatus } from '../shared/status.js'
 
 const directory = '/var/backups/kubeadm'
 
@@ -28,7 +31,8 @@ export async function schedule(cluster: Cluster): Promise<void> {
   await cluster.play('cluster')
   const last = (await list()).at(-1)!
   await eventually(async () => assert.notEqual((await list()).at(-1), last))
-  assert.match(await cluster.play('status'), /backups: the newest on a server is [01] minutes? old/)
+  const { backup_age_seconds: age } = await readStatus(cluster)
+  assert.ok(age !== null && age < 120, `the age of the newest backup is ${age}`)
 
   cluster.set({ cluster_backup_interval: undefined })
   await cluster.play('cluster')
@@ -39,7 +43,7 @@ export async function schedule(cluster: Cluster): Promise<void> {
 
   await cluster.kubectl('delete secret canary')
   await cluster.refuses(['missing-backup', `${kept[2]}, ${kept[1]}`], 'restore', 'snapshot=yesterday')
-  const output = await cluster.play('restore', 'snapshot=latest', `confirm=${cluster.vars.cluster_context}`)
-  assert.ok(output.includes(`the backup ${kept[2]} of`))
+  await cluster.play('restore', 'snapshot=latest', `confirm=${cluster.vars.cluster_context}`)
+  assert.equal(basename(latestBackup(cluster)), `scheduled-${kept[2]}`)
   await cluster.kubectl('get secret canary')
 }

@@ -10,7 +10,7 @@ import type { Cluster } from '../driver/cluster.js'
 export async function secrets(cluster: Cluster): Promise<void> {
   const folder = join(cluster.dir, 'outputs')
   const [server] = cluster.servers as [string]
-  const { address } = cluster.lab.hosts.find(({ name }) => name === server)!
+  const address = cluster.addressOf(server)
   const inventory = readFileSync(cluster.inventory)
   const plant = (round: number) => {
     writeFileSync(cluster.inventory, inventory)

@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { openBundle } from '../../../runner/app/shard-job/bundle.js'
 import { shardOf } from '../../../runner/engine/shard/split.js'
 import { asWords, hostList } from '../../../runner/host-ranges.js'
-import { runOrThrow, sleep, waitFor } from '../../lab/run.js'
+import { sleep, waitFor } from '../../lab/run.js'
 import type { Cluster } from '../driver/cluster.js'
 import { eventually } from '../driver/eventually.js'
 import { Fleet, lightHosts, namespace, type StartedRun } from './fleet.js'
@@ -208,8 +208,8 @@ export async function shards(cluster: Cluster): Promise<void> {
   const fleet = new Fleet(cluster)
   try {
     await fleet.up(project)
-    const encrypt = ['dist/runner/cli.cjs', 'vault', 'encrypt', `--vault-password-file=${fleet.dir}/password`]
-    await runOrThrow(process.execPath, [...encrypt, `${fleet.dir}/secret.yaml`])
+    const encrypt = ['vault', 'encrypt', `--vault-password-file=${fleet.dir}/password`]
+    await cluster.run([...encrypt, `${fleet.dir}/secret.yaml`])
     for (const part of [
       checkMatchesUnsharded,
       checkPartialProject,
@@ -248,6 +248,7 @@ export async function abandoned(cluster: Cluster): Promise<void> {
 export async function prepare(cluster: Cluster): Promise<void> {
   const [agent = ''] = cluster.agents
   const words = [`--limit=${agent}`, `--shard=${shardOf(agent, 2)}/2`]
-  assert.match(await cluster.play('prepare', ...words), /changes on 1 of 1 host/)
-  assert.match(await cluster.play('prepare', ...words), /no changes on 1 host/)
+  const { changes } = await cluster.report('prepare', ...words)
+  assert.deepEqual(new Set(changes.map((change) => change.split(':')[0])), new Set([agent]))
+  await cluster.changesNothing('prepare', ...words)
 }

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { copyFileSync } from 'node:fs'
-import { join, resolve } from 'node:path'
+import { resolve } from 'node:path'
 import type { Cluster } from '../driver/cluster.js'
 import { createCanaries } from '../shared/canaries.js'
 import { leftovers } from './daily.js'
-import { filesOf, importImages, installContainerd, makeRepository, rootOf, serve } from './repository.js'
+import { filesOf, importImages, installContainerd, makeRepository, serve } from './repository.js'
 
 const spare = 'agent-2'
 
@@ -77,7 +77,7 @@ export async function packages(cluster: Cluster): Promise<void> {
 
 export async function chart(cluster: Cluster): Promise<void> {
   const helm = resolve(import.meta.dirname, '../../../.lab-kubernetes/helm3/bin/helm')
-  copyFileSync(helm, join(rootOf(cluster, 'server-1'), 'usr/local/bin/helm'))
+  copyFileSync(helm, cluster.pathOn('server-1', 'usr/local/bin/helm'))
   await cluster.sh(
     'server-1',
     `mkdir -p /srv/chart/templates && cd /srv/chart && echo '{ apiVersion: v2, name: shop, version: 1.0.0 }' >Chart.yaml

@@ -3,8 +3,15 @@ import type { Cluster } from '../driver/cluster.js'
 import { eventually } from '../driver/eventually.js'
 import { apply, expectNodes, failingCommand, tsplayApply } from '../shared/apply.js'
 import { createWithBlockedPods } from '../shared/unfinished.js'
+import { readPlan } from './plans.js'
 
 const failingApply = (cluster: Cluster) => failingCommand(cluster, 'apply', '-e', 'kubeadm_timeout=4')
+
+async function expectCheckFirst(cluster: Cluster, host: string, subject: RegExp): Promise<void> {
+  const [step] = (await readPlan(cluster, 'apply')).steps
+  assert.deepEqual([step?.action, step?.nodes], ['check', [host]])
+  assert.match(step?.note ?? '', subject)
+}
 
 export async function blockedPods(cluster: Cluster): Promise<void> {
   cluster.set({ firewall_enable: false, api_vip: undefined })
@@ -19,7 +26,8 @@ export async function unreadyNode(cluster: Cluster): Promise<void> {
   assert.match(await tsplayApply(cluster), /agent-1 is NotReady.*No changes/s)
   cluster.set({ cluster_node_labels: { round: 'ready' } })
   await failingApply(cluster)
-  assert.match(await failingApply(cluster), /1\. check agent-1 .*waited \d+ s for node agent-1/)
+  await expectCheckFirst(cluster, 'agent-1', /readiness/)
+  assert.match(await failingApply(cluster), /waited \d+ s for node agent-1/)
   await cluster.sh('agent-1', `rm ${file}`)
   await apply(cluster)
   await expectNodes(cluster, 'agent-1', 'server-1')
@@ -30,7 +38,8 @@ export async function stoppedDns(cluster: Cluster): Promise<void> {
   await cluster.kubectl('-n kube-system delete pods --selector k8s-app=kube-dns')
   cluster.set({ cluster_node_labels: { round: 'dns' } })
   await failingApply(cluster)
-  assert.match(await failingApply(cluster), /1\. check server-1 \(unfinished: CoreDNS/)
+  await expectCheckFirst(cluster, 'server-1', /CoreDNS/)
+  await failingApply(cluster)
   await cluster.kubectl('uncordon server-1 agent-1')
   await apply(cluster)
 }
@@ -42,6 +51,10 @@ export async function editedAddons(cluster: Cluster): Promise<void> {
     cluster.kubectl(
       `get ${workloads} -o jsonpath={.items[*].spec.template.spec.containers[0].resources.limits.memory}`,
     )
+  const named = async () =>
+    (await readPlan(cluster, 'apply')).warnings.flatMap(
+      (warning) => warning.match(/\w+ kube-system\/\S+: .*?(?=\. )/g) ?? [],
+    )
   await cluster.kubectl(`set resources ${workloads} --limits=memory=400Mi`)
   // As 0.7.0 has left it.
   await cluster.sh('server-1', "sed -i '/^[a-z]*_addon /d' /etc/kubernetes/tsplay/state")
@@ -49,17 +62,10 @@ export async function editedAddons(cluster: Cluster): Promise<void> {
   cluster.set({
     kubeadm_cluster_config: { ...config, scheduler: { extraArgs: { ...config.scheduler.extraArgs, v: 1 } } },
   })
-  assert.doesNotMatch(await apply(cluster), /drops the edits/)
+  assert.deepEqual(await named(), [])
+  await apply(cluster)
   assert.equal(await limits(), '400Mi 400Mi')
 
-  const named = async () =>
-    [
-      ...(await cluster.tsplay(['plan'])).stdout
-        .split('PLAN')
-        .at(-1)!
-        .replace(/\s+/g, ' ')
-        .matchAll(/drops the edits of (.*?)\. To/g),
-    ].map((match) => match[1])
   cluster.set({
     kubeadm_proxy_config: { ...(cluster.vars.kubeadm_proxy_config as object), configSyncPeriod: '20m' },
   })

@@ -7,7 +7,6 @@ import { filterTraffic } from '../../lab/network.js'
 import { labFiles } from '../../lab/paths.js'
 import { runOrThrow } from '../../lab/run.js'
 import type { Cluster } from '../driver/cluster.js'
-import { addressOf } from './packets.js'
 
 /** A first card as VirtualBox gives it, the same on all hosts. It leads nowhere, so apt keeps the former route. */
 export const natCard = `set -e
@@ -22,7 +21,7 @@ ip route flush exact 0.0.0.0/0
 ip route add default via 10.0.2.2 dev nat0`
 
 const privateAddress = (cluster: Cluster, host: string) =>
-  addressOf(cluster, host).replace(/.*\./, '172.31.9.')
+  cluster.addressOf(host).replace(/.*\./, '172.31.9.')
 
 /** Replaces the inventory with that of `tsplay init`, plus the lab's settings. */
 async function init(cluster: Cluster, server: string, agent: string, vars: object): Promise<void> {
@@ -58,7 +57,7 @@ export async function vagrant(cluster: Cluster): Promise<void> {
   const entries = hosts.map(
     (host) => `Host vm-${host}
   Hostname 127.0.0.1
-  HostKeyAlias ${addressOf(cluster, host)}
+  HostKeyAlias ${cluster.addressOf(host)}
   UserKnownHostsFile ${labFiles(dir).knownHosts}
   ProxyCommand ssh -W 10.0.2.15:22 ${sshArguments(dir, hostOf(dir, host)).join(' ')}
 `,
@@ -68,14 +67,14 @@ export async function vagrant(cluster: Cluster): Promise<void> {
   await init(cluster, 'vm-server-1', 'vm-agent-1', { ansible_ssh_common_args: `-F ${config}` })
   await createAndVerify(
     cluster,
-    hosts.map((host) => addressOf(cluster, host)),
+    hosts.map((host) => cluster.addressOf(host)),
   )
 }
 
 /** The inventory has the public addresses. The bridge counts the packets between them. */
 export async function privateCards(cluster: Cluster): Promise<void> {
   const { dir } = cluster.lab
-  const [server, agent] = hosts.map((host) => addressOf(cluster, host)) as [string, string]
+  const [server, agent] = hosts.map((host) => cluster.addressOf(host)) as [string, string]
   for (const host of hosts)
     await cluster.sh(
       host,

@@ -3,7 +3,9 @@ import { stateOf } from '../../lab/lab.js'
 import { filterTraffic } from '../../lab/network.js'
 import type { Cluster } from '../driver/cluster.js'
 import { eventually } from '../driver/eventually.js'
+import { expectProblem, readReport } from '../driver/report.js'
 import { latestBackup } from '../shared/backups.js'
+import { readStatus } from '../shared/status.js'
 import { checkPods, createWebServers } from './packets.js'
 
 /** With VXLAN dropped outside the hosts, every run fails until the packets pass again. */
@@ -11,15 +13,18 @@ export async function blocked(cluster: Cluster): Promise<void> {
   const { dir } = cluster.lab
   cluster.set({ firewall_enable: false })
   const admit = await filterTraffic(dir, stateOf(dir), '-p', 'udp', '--dport', '8472', '-j', 'DROP')
-  const message = /server-1 \([\d.]+\) cannot reach the pods on agent-1 \([\d.]+\).* Allow 8472\/udp between/
-  const first = await cluster.expectFailure('cluster')
-  assert.match(first, /does not respond on port 8472\/udp/)
-  assert.match(first, message)
-  await cluster.refuses(['pod-network', '8472/udp'], 'cluster')
-  assert.match(await cluster.play('status'), /the pod network of agent-1, server-1 has not passed its check/)
+  const ends = cluster.hosts.map((host) => `${host} (${cluster.addressOf(host)})`)
+  const problem = ['pod-network', ...ends, '8472/udp'] as const
+  const { stdout } = await cluster.tsplay(['cluster.yaml', '--output=jsonl'], { exitCodes: [2] })
+  // The warning of preflight has no code.
+  assert.match(stdout, /reach: [^"]* 8472\/udp/)
+  expectProblem(readReport(stdout).problems, problem)
+  await cluster.refuses(problem, 'cluster')
+  const diagnosis = (await readStatus(cluster)).diagnoses.find(({ cause }) => cause === 'pod-network')
+  assert.deepEqual(diagnosis?.hosts.toSorted(), ['agent-1', 'server-1'])
   await admit()
   assert.match(await cluster.play('cluster'), /Pods on 2 nodes respond/)
-  assert.doesNotMatch(await cluster.play('cluster'), /Pod network/)
+  assert.ok(!(await cluster.report('cluster')).summaries.some(({ title }) => title === 'Pod network'))
   assert.equal(await cluster.kubectl('get pods --namespace kube-node-lease -o name'), '')
 }
 

@@ -4,7 +4,7 @@ import { isKubeadm } from '../driver/cluster.js'
 import { eventually } from '../driver/eventually.js'
 import { leftovers as k3sLeftovers } from '../k3s/leftovers.js'
 import { leftovers as kubeadmLeftovers } from '../kubeadm/daily.js'
-import { addressOf, checkPackets, checkPods, createWebServers, outsider } from './packets.js'
+import { checkPackets, checkPods, createWebServers, outsider } from './packets.js'
 
 interface Firewall {
   readonly kind: string
@@ -51,7 +51,7 @@ export const firewallSteps = (firewall: Firewall | null) => ({
     await createWebServers(cluster)
   },
   async join(cluster: Cluster) {
-    const allowed = [addressOf(cluster, outsider)]
+    const allowed = [cluster.addressOf(outsider)]
     if (firewall)
       cluster.set({ firewall_enable: true, firewall_kind: firewall.kind, firewall_node_ports_from: allowed })
     cluster.setAgents(['agent-1'])
@@ -60,9 +60,9 @@ export const firewallSteps = (firewall: Firewall | null) => ({
     await checkPackets(cluster, 60_000)
   },
   async again(cluster: Cluster) {
-    const output = await cluster.play('cluster')
-    assert.match(output, /no changes on/)
-    assert.doesNotMatch(output, /Pod network/)
+    const { changes, summaries } = await cluster.report('cluster')
+    assert.deepEqual(changes, [])
+    assert.ok(!summaries.some(({ title }) => title === 'Pod network'))
   },
   async reload(cluster: Cluster) {
     if (firewall) await cluster.onAll(firewall.reload)

@@ -1,19 +1,15 @@
 import assert from 'node:assert/strict'
 import type { Cluster } from '../driver/cluster.js'
 import { eventually } from '../driver/eventually.js'
+import { busybox } from '../shared/canaries.js'
 
 /** The lab host that is not a node. */
 export const outsider = 'agent-2'
 const [nodePort, hostPort] = [30088, 8088]
 
-export const addressOf = ({ lab }: Cluster, host: string): string =>
-  lab.hosts.find(({ name }) => name === host)!.address
-
 /** Runs a web server on each node, which answers with the node's name, also at a host port and through a Service. */
 export async function createWebServers(cluster: Cluster): Promise<void> {
-  const image =
-    cluster.vars.cluster_verify_image ??
-    (await eventually(() => cluster.sh('server-1', "k3s ctr images ls -q | grep -m 1 'busybox:'")))
+  const image = await eventually(() => busybox(cluster, 'server-1'))
   await cluster.kubectl(`apply -f - <<'END'
 apiVersion: v1
 kind: Service
@@ -59,7 +55,7 @@ ${pods.map(([, , address]) => `get ${address}:8080`).join('\n')}
 for _ in 1 2 3 4 5 6; do get "$WEB_SERVICE_HOST"; done | grep failed
 nslookup web.default.svc.cluster.local | grep -qF "$WEB_SERVICE_HOST" && echo dns
 printf 'GET / HTTP/1.0\\r\\n\\r\\n' | nc -w 3 "$KUBERNETES_SERVICE_HOST" 443 | grep -q HTTPS && echo api
-echo | nc -w 3 ${addressOf(cluster, outsider)} 22 | grep -q SSH- && echo outside
+echo | nc -w 3 ${cluster.addressOf(outsider)} 22 | grep -q SSH- && echo outside
 exit 0`
     const output = await cluster.kubectl(`exec -i ${name} -- sh <<'END'\n${script}\nEND`)
     assert.deepEqual(
@@ -78,7 +74,7 @@ async function checkPublished(cluster: Cluster): Promise<void> {
   const request = ' && printf "GET / HTTP/1.0\\r\\n\\r\\n" >&3 && tail -n 1 <&3'
   for (const host of cluster.hosts) {
     const get = (port: number) =>
-      cluster.sh(outsider, `${connect(addressOf(cluster, host), port, request)} || true`)
+      cluster.sh(outsider, `${connect(cluster.addressOf(host), port, request)} || true`)
     assert.equal(await get(hostPort), host, `the host port of ${host}`)
     for (const _ of [1, 2, 3])
       assert.ok(cluster.hosts.includes(await get(nodePort)), `the node port of ${host}`)
@@ -94,7 +90,7 @@ async function admitsVxlan(cluster: Cluster, host: string): Promise<boolean> {
   await cluster.sh(
     outsider,
     `/opt/tsplay-lab/node -e "const socket = require('dgram').createSocket('udp4')
-const send = (left) => left ? socket.send(Buffer.from('${frame}', 'hex'), 8472, '${addressOf(cluster, host)}', () => send(left - 1)) : socket.close()
+const send = (left) => left ? socket.send(Buffer.from('${frame}', 'hex'), 8472, '${cluster.addressOf(host)}', () => send(left - 1)) : socket.close()
 send(1000)"`,
   )
   return (await count()) - before > 500
@@ -105,7 +101,7 @@ async function exposed(cluster: Cluster): Promise<string[]> {
   const ports = [...cluster.hosts.map((host) => [host, 10250] as const), ['server-1', 2379] as const]
   const found = await Promise.all([
     ...ports.map(([host, port]) =>
-      cluster.sh(outsider, `${connect(addressOf(cluster, host), port)} && echo ${host}:${port} || true`),
+      cluster.sh(outsider, `${connect(cluster.addressOf(host), port)} && echo ${host}:${port} || true`),
     ),
     ...(cluster.vars.kubeadm_pod_network === 'bridge' ? [] : cluster.hosts).map(async (host) =>
       (await admitsVxlan(cluster, host)) ? `${host}:8472` : '',
