@@ -3,6 +3,8 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { eventually } from '../driver/eventually.js'
 import { busybox, runsContainers } from '../shared/canaries.js'
+import { refusesWithText } from '../shared/refusal.js'
+import { readStatus } from '../shared/status.js'
 import type { ExampleCluster } from './example.js'
 import { leftovers } from './leftovers.js'
 
@@ -10,7 +12,8 @@ import { leftovers } from './leftovers.js'
 export async function pools(cluster: ExampleCluster): Promise<void> {
   const { pool, agent, spare } = cluster.topology
   cluster.placeGroups({ [pool]: [spare, agent] })
-  assert.match(await cluster.play('upgrade'), /so this host is skipped/)
+  await cluster.play('upgrade')
+  assert.equal(await cluster.sh(spare, leftovers), '')
   cluster.set({ cluster_pool_sizes: { [pool]: 1 } })
   await cluster.lab.cut(spare)
   await cluster.changesNothing('cluster')
@@ -55,21 +58,14 @@ END`)
   await eventually(async () => assert.match(await cluster.kubectl('get pod storage'), /Running/))
   cluster.set({ cluster_pool_sizes: { [pool]: 1 } })
   await cluster.refuses(['unhealthy', 'cluster_pool_sizes'], 'status', 'strict=true')
-  await cluster.refuses(
-    ['wrong-setting', 'pod_selecter'],
-    'upgrade',
-    '{"cluster_drain":{"pod_selecter":"a"}}',
-  )
+  await refusesWithText(cluster, /pod_selecter/, 'upgrade', '{"cluster_drain":{"pod_selecter":"a"}}')
   await cluster.refuses(
     ['not-removed', 'keep-storage', 'default/storage'],
     'scale',
     '{"cluster_drain":{"timeout":3}}',
   )
   const selector = '{"cluster_drain":{"pod_selector":"app!=storage"}}'
-  assert.match(
-    await cluster.expectFailure('scale', selector, ...hooks(cluster), 'hook_passes=0'),
-    /before\.yaml/,
-  )
+  await refusesWithText(cluster, /before\.yaml/, 'scale', selector, ...hooks(cluster), 'hook_passes=0')
   assert.match(await cluster.kubectl(`get node ${spare}`), / Ready /)
   await cluster.play('scale', selector, ...hooks(cluster))
   assert.equal(await cluster.sh(spare, `cat /var/tmp/hooks; ${leftovers}`), 'before remove\nafter remove')
@@ -92,7 +88,7 @@ export async function limit(cluster: ExampleCluster): Promise<void> {
     await cluster.sh(agent, 'xargs </var/tmp/hooks'),
     'before reboot after reboot before restart after restart',
   )
-  assert.doesNotMatch(await cluster.play('status', '--limit=server-1'), /not in the inventory/)
+  assert.deepEqual((await readStatus(cluster, '--limit=server-1')).nodes_not_in_inventory, [])
   for (const playbook of ['token', 'restore', 'secrets-encryption'])
     await cluster.refuses(['limit', 'server-1'], playbook, limitArg, 'rotate=true')
   await cluster.refuses(['limit', agent], 'remove-node', '--limit=server-1', `node=${agent}`)
@@ -130,7 +126,7 @@ export async function plugin(cluster: ExampleCluster): Promise<void> {
   const file = join(cluster.dir, 'plugin.yaml')
   cluster.set({ cluster_manifests: [file] })
   writeFileSync(file, 'apiVersion: v1\nkind: ConfigMap\nmetadata: { name: no-plugin }\n')
-  assert.match(await cluster.expectFailure('cluster', 'k3s_ready_timeout=1'), /network not ready/)
+  await refusesWithText(cluster, /network not ready/, 'cluster', 'k3s_ready_timeout=1')
   if (!runsContainers(cluster)) return
   writeFileSync(file, pluginManifest(await busybox(cluster)))
   await cluster.play('cluster')

@@ -22,7 +22,7 @@ export async function offline(cluster: ExampleCluster): Promise<void> {
     await cluster.play('download')
 
     appendFileSync(binary, 'damaged')
-    assert.match(await cluster.expectFailure('apply', '--yes'), /wrong checksum/)
+    await cluster.failsWith(['release-files', 'checksum'], 'apply', '--yes')
     await cluster.play('download')
     assert.equal(mirror.served.filter((path) => path.includes('images')).length, 1)
   } finally {

@@ -10,7 +10,10 @@ export async function create(cluster: ExampleCluster): Promise<void> {
   await cluster.play('cluster')
   await createCanaries(cluster)
   await cluster.changesNothing('cluster')
-  expectVoters(await readStatus(cluster), cluster.topology.datastore === 'etcd' ? 3 : 0)
+  const { datastore } = cluster.topology
+  if (datastore === 'etcd') return expectVoters(await readStatus(cluster), 3)
+  // Only the text names the other datastores.
+  assert.match(await cluster.play('status'), datastore === 'sqlite' ? /in SQLite/ : /in an external database/)
 }
 
 /** Checks that cluster.yaml brings back a deleted Node, and that the cluster survives a reboot with drains. */
@@ -94,15 +97,18 @@ export async function upgrade(cluster: ExampleCluster): Promise<void> {
 /** Checks that the version rules also apply when a release channel changes. */
 export async function channel(cluster: ExampleCluster): Promise<void> {
   const [old, next] = cluster.releases
+  const { agent } = cluster.topology
   await cluster.refuses(['wrong-setting', 'unknown'], 'upgrade', 'k3s_channel=unknown')
-  cluster.selectRelease(`v1.${Number(old.split('.')[1]) + 2}.0+k3s1`)
-  await cluster.refuses('version-skew', 'cluster')
+  const minor = Number(old.split('.')[1])
+  const tooNew = `v1.${minor + 2}.0+k3s1`
+  cluster.selectRelease(tooNew)
+  await cluster.refuses(['version-skew', 'server-1', old, tooNew, `v1.${minor + 1}`], 'cluster')
   cluster.selectRelease(next)
-  await cluster.refuses('version-skew', 'upgrade', `--limit=${cluster.topology.agent}`)
+  await cluster.refuses(['version-skew', agent, next, 'server-1', old], 'upgrade', `--limit=${agent}`)
   await scale(cluster)
   await upgrade(cluster)
   cluster.selectRelease(old)
-  await cluster.refuses('version-skew', 'upgrade')
+  await cluster.refuses(['version-skew', 'server-1', old, `k3s_version: ${next}`], 'upgrade')
   cluster.selectRelease(next)
 }
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { chain, makeAuthorities } from '../shared/authorities.js'
 import { contextOf, latestBackup } from '../shared/backups.js'
 import type { ExampleCluster } from './example.js'
@@ -73,11 +73,11 @@ export async function refusals(cluster: ExampleCluster): Promise<void> {
     'server-1',
     `k3s etcd-snapshot save --name cut && cd ${server}/db/snapshots && mv cut-* cut && truncate -s -4096 cut`,
   )
-  await cluster.refuses(['unusable-backup', 'cut'], 'restore', 'snapshot=cut', confirm)
+  await cluster.refuses(['unusable-backup', 'cut', 'checksum'], 'restore', 'snapshot=cut', confirm)
   const file = join(cluster.dir, 'wrong-token')
   writeFileSync(file, 'a-wrong-token\n')
   await cluster.refuses(
-    ['unusable-backup', 'token'],
+    ['unusable-backup', basename(latestBackup(cluster)), 'token'],
     'restore',
     `backup=${latestBackup(cluster)}`,
     `snapshot_token_file=${file}`,

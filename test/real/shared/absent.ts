@@ -4,9 +4,11 @@ import { dirname, join } from 'node:path'
 import { kubernetesTools } from '../../support/api-server.js'
 import { type Cluster, isKubeadm } from '../driver/cluster.js'
 import { eventually } from '../driver/eventually.js'
+import { readReport } from '../driver/report.js'
 import { echoFiles } from '../objects/repository.js'
 import { tsplayApply } from './apply.js'
 import { createVolume, directoryOf, imageOf } from './in-use.js'
+import { planIn } from './plan.js'
 
 export const readerPod = (image: string): string => `apiVersion: v1
 kind: Pod
@@ -58,7 +60,9 @@ export async function applyWithoutAgent(cluster: Cluster, release: string): Prom
   const ready = `Ready ${release}`
   assert.deepEqual(await nodesOf(cluster), { ...before, 'server-1': ready, 'agent-2': ready })
   assert.equal(await cluster.kubectl('get configmap shop -o jsonpath={.data.value}'), 'new')
-  assert.match(await tsplayApply(cluster, '--skip-unreachable'), /No changes\. Skipped: agent-1\./)
+  // Without --yes, a plan with changes fails.
+  const again = await tsplayApply(cluster, '--skip-unreachable', '--output=jsonl')
+  assert.deepEqual(planIn(readReport(again)).skipped, ['agent-1'])
 }
 
 /** Boots the agent. One apply must give it the release, and open its firewall for the new node. */
@@ -73,5 +77,5 @@ export async function catchUp(cluster: Cluster): Promise<void> {
   await cluster.play('verify')
   await cluster.kubectl(`apply -f - <<'END'\n${readerPod(await imageOf(cluster))}\nEND`)
   await eventually(async () => assert.equal(await cluster.kubectl('logs reader'), 'paid'))
-  assert.match(await tsplayApply(cluster), /\nNo changes\.\n$/)
+  await cluster.tsplay(['plan', '--fail-on-change'])
 }

@@ -7,7 +7,9 @@ import { type Cluster, isKubeadm } from '../driver/cluster.js'
 import { eventually } from '../driver/eventually.js'
 import { placeHosts, readCluster } from '../driver/inventory.js'
 import { oneLine } from '../driver/program.js'
+import { readReport } from '../driver/report.js'
 import { createCanaries } from './canaries.js'
+import { planIn, stepsIn } from './plan.js'
 import { expectVoters, readStatus } from './status.js'
 
 export const tsplayApply = async (cluster: Cluster, ...options: string[]): Promise<string> =>
@@ -17,13 +19,15 @@ export const tsplayApply = async (cluster: Cluster, ...options: string[]): Promi
 export const failingCommand = async (cluster: Cluster, ...words: string[]): Promise<string> =>
   oneLine((await cluster.tsplay([...words, '--yes'], { exitCodes: [2] })).stdout)
 
-/** Applies the inventory, and then again without a terminal, where a question would fail. Returns the first output. */
+/** Applies the inventory, and then again without a terminal, where a plan with changes fails. Returns the first output. */
 export async function apply(cluster: Cluster, ...options: string[]): Promise<string> {
   const output = await tsplayApply(cluster, '--yes', ...options)
-  const again = await tsplayApply(cluster, ...options)
-  assert.match(again, /\nNo changes\.\n$/)
+  await tsplayApply(cluster, ...options)
   return output
 }
+
+const appliedPlan = async (cluster: Cluster, ...options: string[]) =>
+  planIn(readReport(await apply(cluster, ...options, '--output=jsonl')))
 
 export function setHosts(cluster: Cluster, server: string[], agent: string[]): void {
   const group = readCluster(cluster.inventory)
@@ -53,9 +57,10 @@ export const servers = ['server-1', 'server-2', 'server-3']
 /** Creates three servers, and adds two agents. */
 export async function applyCreate(cluster: Cluster): Promise<void> {
   setHosts(cluster, servers, [])
-  assert.match(await apply(cluster), /create the cluster on server-1/)
+  assert.deepEqual(stepsIn(await appliedPlan(cluster), 'create'), ['create server-1'])
   setHosts(cluster, servers, ['agent-1', 'agent-2'])
-  assert.match(await apply(cluster), /join agent-1, agent-2/)
+  const { steps } = await appliedPlan(cluster)
+  assert.deepEqual(steps.find(({ action }) => action === 'join')?.nodes, ['agent-1', 'agent-2'])
   await expectNodes(cluster, ...servers, 'agent-1', 'agent-2')
   await createCanaries(cluster)
 }
@@ -76,7 +81,8 @@ export async function applyMarks(cluster: Cluster): Promise<void> {
   await eventually(async () => assert.equal((await node()).status.capacity.pods, '99'))
   assert.equal((await node()).metadata.labels.rack, 'r1')
   cluster.set({ cluster_node_labels: undefined, cluster_node_taints: undefined })
-  assert.match(await apply(cluster), /label rack: r1 → \(not set\)/)
+  const rack = (await appliedPlan(cluster)).settings.find(({ name }) => name === 'label rack')
+  assert.deepEqual([rack?.before, rack?.after], ['r1', null])
   const { metadata, spec } = await node()
   assert.deepEqual([metadata.labels.rack, metadata.labels.theirs], [undefined, 'yes'])
   assert.deepEqual(spec.taints, [{ key: 'theirs', value: 'yes', effect: 'PreferNoSchedule' }])
@@ -126,10 +132,12 @@ export async function applyPrune(cluster: Cluster): Promise<void> {
 /** Replaces a working server with the former agent. */
 export async function applyServer(cluster: Cluster): Promise<void> {
   setHosts(cluster, ['server-1', 'server-2', 'agent-2'], ['agent-1'])
-  assert.match(
-    await apply(cluster, '--prune'),
-    /join agent-2.*remove server-3 from the cluster.*uninstall \w+ on server-3/s,
-  )
+  const plan = await appliedPlan(cluster, '--prune')
+  assert.deepEqual(stepsIn(plan, 'join', 'leave', 'wipe'), [
+    'join agent-2',
+    'leave server-3',
+    'wipe server-3',
+  ])
   await expectNodes(cluster, 'server-1', 'server-2', 'agent-2', 'agent-1')
   await expectWiped(cluster, 'server-3')
   expectVoters(await readStatus(cluster), 3)

@@ -38,8 +38,9 @@ export async function fullDisk(cluster: Patient): Promise<void> {
   await cluster.sh('agent-1', 'mount -t tmpfs -o size=1m,nr_inodes=200 small /var/log')
   for (const cause of ['disk', 'inodes'] as const) {
     await cluster.sh('agent-1', `mkdir /var/log/junk; ${faults[cause]} 2>/dev/null; true`)
-    const { summary, steps } = await diagnosed(cluster, cause)
-    assert.match(summary, /^\/var\/log of agent-1 is/)
+    const { hosts, summary, steps } = await diagnosed(cluster, cause)
+    assert.deepEqual(hosts, ['agent-1'])
+    assert.match(summary, /\/var\/log /)
     assert.match(
       await follow(cluster, steps, () => cluster.sh('agent-1', 'rm -r /var/log/junk')),
       /\/var\/log\/junk/,
@@ -216,8 +217,8 @@ export async function readdress(cluster: Patient, name: string, last: number): P
 export async function changedAddress(cluster: Patient): Promise<void> {
   const host = cluster.hosts.includes('server-3') ? 'server-3' : 'agent-1'
   const [old, address] = await readdress(cluster, host, 99)
-  const { summary, otherwise } = await diagnosed(cluster, 'address')
-  assert.equal(summary, `the address of ${host} changed from ${old} to ${address}`)
+  const { hosts, summary, otherwise } = await diagnosed(cluster, 'address')
+  assert.deepEqual([hosts, summary.match(/\d+(\.\d+){3}/g)], [[host], [old, address]])
   await follow(cluster, otherwise, (text) => assert.match(text, /^Set the new address in the inventory/))
   await healthy(cluster)
 }

@@ -20,8 +20,10 @@ export const earlierSteps = [
   'earlierServer',
 ]
 
-const byEarlier = (cluster: Cluster, ...words: string[]) =>
-  cluster.tsplay(words, { build: buildIn(resolve(options.earlier)) })
+async function byEarlier(cluster: Cluster, command: string): Promise<void> {
+  assert.ok(options.earlier, 'this step needs --earlier DIR')
+  await cluster.tsplay([command], { build: buildIn(resolve(options.earlier)) })
+}
 
 export async function earlierCreate(cluster: Cluster): Promise<void> {
   setHosts(cluster, servers, ['agent-1', 'agent-2'])

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { type Cluster, isKubeadm } from '../driver/cluster.js'
 import { eventually } from '../driver/eventually.js'
+import { refusesWithText } from './refusal.js'
 
 export const directoryOf = (cluster: Cluster): string =>
   isKubeadm(cluster) ? '/srv/orders' : '/var/lib/rancher/k3s/storage/pvc-1_default_orders'
@@ -82,15 +83,12 @@ export async function renamed(cluster: Cluster): Promise<void> {
   assert.equal(await nodeNames(cluster), before)
 }
 
-/** A reboot with a drain spares a pod without a controller, and an empty host does not take the place of its node. */
+/** A reboot with a drain spares a pod without a controller, and an empty host does not replace a node that has a volume. */
 export async function reinstalled(cluster: Cluster): Promise<void> {
   cluster.setAgents(['agent-1', 'agent-2'])
   await cluster.play('scale')
   await createVolume(cluster, 'agent-2')
-  assert.match(
-    await cluster.expectFailure('reboot', 'drain=true', '--limit=agent-2'),
-    /declare no controller/,
-  )
+  await refusesWithText(cluster, /declare no controller/, 'reboot', 'drain=true', '--limit=agent-2')
   assert.equal(await readOrder(cluster), 'one')
 
   await cluster.lab.fresh('agent-2')

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { combine } from '../../../runner/expression/helpers/data.js'
 import { type Cluster, isKubeadm } from '../driver/cluster.js'
 import { eventually } from '../driver/eventually.js'
+import { planIn } from './plan.js'
 
 function badSettings(cluster: Cluster): Record<string, unknown>[] {
   const { vars } = cluster
@@ -31,7 +32,7 @@ export async function badFlags(cluster: Cluster): Promise<void> {
     cluster.set(former)
     // A restarted kubelet reports its pods as not ready until it has probed them.
     await eventually(() => cluster.play('status', 'strict=true'))
-    assert.match(await cluster.play('cluster', '--check'), /No node joins, restarts or leaves/)
+    assert.deepEqual(planIn(await cluster.report('cluster', '--check')).steps, [])
   }
   assert.deepEqual(await pids(), before)
 }

@@ -3,8 +3,24 @@ import { stateOf } from '../../lab/lab.js'
 import { filterTraffic } from '../../lab/network.js'
 import { type Cluster, isKubeadm } from '../driver/cluster.js'
 import { eventually } from '../driver/eventually.js'
-import { apply, failingCommand } from './apply.js'
+import { expectProblem, readReport } from '../driver/report.js'
+import { apply } from './apply.js'
 import { createCanaries } from './canaries.js'
+import { planIn } from './plan.js'
+
+/** Asserts that two applies fail with this problem, and that the second begins with a check. Returns its subject. */
+async function failsTwice(cluster: Cluster, code: string, ...options: string[]): Promise<string> {
+  const attempt = async () => {
+    const words = ['apply', '--yes', '--output=jsonl', ...options]
+    const report = readReport((await cluster.tsplay(words, { exitCodes: [2] })).stdout)
+    expectProblem(report.problems, code)
+    return report
+  }
+  await attempt()
+  const [first] = planIn(await attempt()).steps
+  assert.equal(first?.action, 'check')
+  return first?.note ?? ''
+}
 
 /** Creates the cluster while the lab's bridge drops the packets of pods. */
 export async function createWithBlockedPods(cluster: Cluster): Promise<void> {
@@ -12,8 +28,7 @@ export async function createWithBlockedPods(cluster: Cluster): Promise<void> {
   const packets = isKubeadm(cluster) ? ['-d', '10.244.0.0/16'] : ['-p', 'udp', '--dport', '8472']
   const admit = await filterTraffic(dir, stateOf(dir), ...packets, '-j', 'DROP')
   try {
-    assert.match(await failingCommand(cluster, 'apply'), /cannot reach the pods/)
-    assert.match(await failingCommand(cluster, 'apply'), /1\. check .*pod network.*cannot reach the pods/)
+    assert.match(await failsTwice(cluster, 'pod-network'), /pod network/)
   } finally {
     await admit()
   }
@@ -27,8 +42,7 @@ export async function missingReplica(cluster: Cluster): Promise<void> {
   await cluster.kubectl('-n kube-system create quota full --hard=pods=0')
   await eventually(async () => assert.match(await cluster.kubectl('-n kube-system get quota full'), /\/0/))
   cluster.set({ cluster_dns_nodes_per_replica: 1 })
-  for (const expected of [/CoreDNS is not/, /1\. check .*CoreDNS is not/])
-    assert.match(await failingCommand(cluster, 'apply', '-e', 'cluster_dns_timeout=2'), expected)
+  await failsTwice(cluster, 'cluster-dns', '-e', 'cluster_dns_timeout=2')
   await cluster.kubectl('-n kube-system delete quota full')
   await apply(cluster)
 }
