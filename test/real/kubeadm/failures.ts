@@ -52,10 +52,9 @@ export async function replace(cluster: Cluster): Promise<void> {
   const readCa = () => cluster.sh(first, 'cat /etc/kubernetes/pki/ca.crt')
   const ca = await readCa()
   await cluster.lab.fresh(first)
-  // The run also asks the servers that the limit excludes.
-  await cluster.play('cluster', `--limit=${first}`)
-  assert.equal(await readCa(), ca)
+  await cluster.refuses(['limit', 'api_vip'], 'cluster', `--limit=${first}`)
   await cluster.play('cluster')
+  assert.equal(await readCa(), ca)
 }
 
 /** Removes an agent whose kubelet hangs. Its node is still Ready when the drain starts, and its evicted pod never ends. */
