@@ -179,6 +179,12 @@ export interface StatusRequest extends NodeContext {
   readonly now: Date
 }
 
+/** Returns the members of etcd. The assessment has those on servers, and none if etcd has separate hosts. */
+function membersOf({ assessment, agentless = [] }: StatusRequest): readonly { readonly votes: boolean }[] {
+  if (assessment?.members?.length) return assessment.members
+  return agentless.map(({ learner, healthy }) => ({ votes: healthy && !learner }))
+}
+
 /** Computes the state of a cluster and its drift from the inventory. status.yaml writes the result as JSON. */
 export function statusOf(request: StatusRequest) {
   const { cluster, items, asked, now } = request
@@ -191,7 +197,7 @@ export function statusOf(request: StatusRequest) {
   const doubtful = doubtfulHosts(nodes ?? [], inventory)
   const unlisted = doubtful.length > 0 ? [] : unmatched
   const pods = (items ?? []).filter((item) => item.kind === 'Pod' && !isHealthyPod(item)).map(podOf)
-  const members = items === null ? [] : (request.assessment?.members ?? [])
+  const members = items === null ? [] : membersOf(request)
   const state = caseOf(request, hosts, nodes, unlisted)
   const diagnoses = state ? diagnose(state) : []
   const outage = ofCluster(

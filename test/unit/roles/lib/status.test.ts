@@ -210,3 +210,18 @@ it('does not count a stale node as a member of etcd', () => {
   const nodes = ['s1', 'old'].map((name) => node(name, { Ready: true, EtcdIsVoter: true }))
   expect(status([view('s1')], nodes, true, true).etcd).toEqual({ members: 1, voting: 1, quorum: 1 })
 })
+
+it('counts the members on separate etcd hosts', () => {
+  const { etcd } = statusOf({
+    cluster: 'shop',
+    distribution: 'kubeadm',
+    hosts: [view('s1')],
+    items: [node('s1', { Ready: true })],
+    asked: true,
+    minDays: 30,
+    now: new Date(0),
+    assessment: { machines: [], unlisted: [], members: [], needsRestore: false },
+    agentless: [true, true, false].map((healthy) => ({ learner: false, healthy })),
+  })
+  expect(etcd).toEqual({ members: 3, voting: 2, quorum: 2 })
+})
