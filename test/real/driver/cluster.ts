@@ -157,14 +157,15 @@ export class Cluster {
     return oneLine((await this.fail(playbook, words)).output)
   }
 
-  /** Asserts that a playbook fails with this problem. */
-  async failsWith(refusal: Refusal, playbook: string, ...words: string[]): Promise<void> {
+  /** Asserts that a playbook fails with this problem. A pattern is for a failure without a code. */
+  async failsWith(refusal: Refusal | RegExp, playbook: string, ...words: string[]): Promise<void> {
+    if (refusal instanceof RegExp) return assert.match(await this.expectFailure(playbook, ...words), refusal)
     const { stdout } = await this.fail(playbook, [...words, '--output=jsonl'])
     expectProblem(readReport(stdout).problems, refusal)
   }
 
   /** Asserts that a playbook fails with this problem, and that it stops or starts no node. */
-  async refuses(refusal: Refusal, playbook: string, ...words: string[]): Promise<void> {
+  async refuses(refusal: Refusal | RegExp, playbook: string, ...words: string[]): Promise<void> {
     const before = await this.stateChangeTimes()
     await this.failsWith(refusal, playbook, ...words)
     assert.deepEqual(await this.stateChangeTimes(), before)

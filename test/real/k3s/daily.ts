@@ -3,7 +3,6 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { eventually } from '../driver/eventually.js'
 import { busybox, runsContainers } from '../shared/canaries.js'
-import { refusesWithText } from '../shared/refusal.js'
 import { readStatus } from '../shared/status.js'
 import type { ExampleCluster } from './example.js'
 import { leftovers } from './leftovers.js'
@@ -58,14 +57,14 @@ END`)
   await eventually(async () => assert.match(await cluster.kubectl('get pod storage'), /Running/))
   cluster.set({ cluster_pool_sizes: { [pool]: 1 } })
   await cluster.refuses(['unhealthy', 'cluster_pool_sizes'], 'status', 'strict=true')
-  await refusesWithText(cluster, /pod_selecter/, 'upgrade', '{"cluster_drain":{"pod_selecter":"a"}}')
+  await cluster.refuses(/pod_selecter/, 'upgrade', '{"cluster_drain":{"pod_selecter":"a"}}')
   await cluster.refuses(
     ['not-removed', 'keep-storage', 'default/storage'],
     'scale',
     '{"cluster_drain":{"timeout":3}}',
   )
   const selector = '{"cluster_drain":{"pod_selector":"app!=storage"}}'
-  await refusesWithText(cluster, /before\.yaml/, 'scale', selector, ...hooks(cluster), 'hook_passes=0')
+  await cluster.refuses(/before\.yaml/, 'scale', selector, ...hooks(cluster), 'hook_passes=0')
   assert.match(await cluster.kubectl(`get node ${spare}`), / Ready /)
   await cluster.play('scale', selector, ...hooks(cluster))
   assert.equal(await cluster.sh(spare, `cat /var/tmp/hooks; ${leftovers}`), 'before remove\nafter remove')
@@ -126,7 +125,7 @@ export async function plugin(cluster: ExampleCluster): Promise<void> {
   const file = join(cluster.dir, 'plugin.yaml')
   cluster.set({ cluster_manifests: [file] })
   writeFileSync(file, 'apiVersion: v1\nkind: ConfigMap\nmetadata: { name: no-plugin }\n')
-  await refusesWithText(cluster, /network not ready/, 'cluster', 'k3s_ready_timeout=1')
+  await cluster.refuses(/network not ready/, 'cluster', 'k3s_ready_timeout=1')
   if (!runsContainers(cluster)) return
   writeFileSync(file, pluginManifest(await busybox(cluster)))
   await cluster.play('cluster')

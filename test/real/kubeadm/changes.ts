@@ -9,10 +9,10 @@ import type { Cluster } from '../driver/cluster.js'
 import { applyWithoutAgent } from '../shared/absent.js'
 import { apply } from '../shared/apply.js'
 import { requestCanary, secret } from '../shared/canaries.js'
+import { readPlan } from '../shared/plan.js'
 import { randomOperations } from '../shared/random/random.js'
 import { readStatus } from '../shared/status.js'
 import { create } from './daily.js'
-import { readPlan } from './plans.js'
 
 const apiManifest = '/etc/kubernetes/manifests/kube-apiserver.yaml'
 

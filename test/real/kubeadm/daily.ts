@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import type { Cluster } from '../driver/cluster.js'
 import { eventually } from '../driver/eventually.js'
 import { createCanaries } from '../shared/canaries.js'
+import { readPlan } from '../shared/plan.js'
 import { useDownloads } from './downloads.js'
-import { readPlan } from './plans.js'
 
 export const listing = "find /etc /opt /usr/local /var/lib/dpkg -xdev -printf '%p %T@\\n' | sort | sha256sum"
 

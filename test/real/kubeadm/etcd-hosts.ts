@@ -6,9 +6,9 @@ import { runOrThrow } from '../../lab/run.js'
 import type { Cluster } from '../driver/cluster.js'
 import { tsplayApply } from '../shared/apply.js'
 import { latestBackup } from '../shared/backups.js'
+import { readPlan } from '../shared/plan.js'
 import { readStatus } from '../shared/status.js'
 import { check, create, reset } from './daily.js'
-import { readPlan } from './plans.js'
 import { serve } from './repository.js'
 
 const release = `v${etcdTag.split('-')[0]}`

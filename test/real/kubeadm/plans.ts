@@ -1,9 +1,8 @@
-import assert from 'node:assert/strict'
-import type { Step, Summary } from '../../../roles/kube_plan/lib/summary.js'
+import type { Step } from '../../../roles/kube_plan/lib/summary.js'
 import { k3sHosts } from '../../lab/k3s/hosts.js'
 import type { Lab } from '../../lab/lab.js'
 import { Cluster } from '../driver/cluster.js'
-import type { Report } from '../driver/report.js'
+import { findPlan } from '../shared/plan.js'
 
 const operations = /^(cluster|upgrade|certificates|reboot|patch|scale|remove-node|replace|restore|reset)$/
 const disrupting = [
@@ -20,14 +19,6 @@ const disrupting = [
 ]
 const kubeletEvent = 'systemd.*: (Started|Stopping) kubelet'
 const containerEvent = 'CreateContainer.*Name:(etcd|kube-apiserver),.*returns'
-
-const planIn = ({ summaries }: Report) =>
-  summaries.find(({ title }) => title === 'Plan')?.data as Summary | undefined
-
-/** Runs a playbook in check mode, and returns the data of its plan. */
-export async function readPlan(cluster: Cluster, playbook: string, ...words: string[]): Promise<Summary> {
-  return planIn(await cluster.report(playbook, ...words, '--check')) ?? assert.fail(`${playbook} has no plan`)
-}
 
 /** Returns the host of each event in the journals since a time, in order. */
 async function logged(lab: Lab, since: number, event: string): Promise<string[]> {
@@ -70,7 +61,7 @@ export class PlannedCluster extends Cluster {
 
   override async play(playbook: string, ...words: string[]): Promise<string> {
     if (!operations.test(playbook) || words.includes('--check')) return super.play(playbook, ...words)
-    const plan = planIn(await this.report(playbook, ...words, '--check'))
+    const plan = findPlan(await this.report(playbook, ...words, '--check'))
     const steps = (plan?.steps ?? []).filter(({ action }) => disrupting.includes(action))
     const since = Date.now() / 1000
     const output = await super.play(playbook, ...words)

@@ -7,8 +7,8 @@ import { join } from 'node:path'
 import { stateOf } from '../../lab/lab.js'
 import type { Cluster } from '../driver/cluster.js'
 import { eventually } from '../driver/eventually.js'
+import { readPlan } from '../shared/plan.js'
 import { registryImage, selfSigned } from './oci.js'
-import { readPlan } from './plans.js'
 import { filesOf } from './repository.js'
 
 const login = { username: 'pull', password: 'pa"ss-of-the-registry' }

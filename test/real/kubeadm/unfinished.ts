@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import type { Cluster } from '../driver/cluster.js'
 import { eventually } from '../driver/eventually.js'
 import { apply, expectNodes, failingCommand, tsplayApply } from '../shared/apply.js'
+import { readPlan } from '../shared/plan.js'
 import { createWithBlockedPods } from '../shared/unfinished.js'
-import { readPlan } from './plans.js'
 
 const failingApply = (cluster: Cluster) => failingCommand(cluster, 'apply', '-e', 'kubeadm_timeout=4')
 

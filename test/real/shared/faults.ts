@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict'
 import { type Cluster, isKubeadm } from '../driver/cluster.js'
 import { eventually } from '../driver/eventually.js'
-import { refusesWithText } from './refusal.js'
 
 interface Fault {
   /** The script that injects the fault on a node. `repair` reverts it. */
@@ -66,8 +65,7 @@ export async function faults(cluster: Cluster): Promise<void> {
     await cluster.sh(agent, make)
     try {
       const reason = new RegExp(`^(?!.*on server-1).*${reported.replace('NODE', agent)}`)
-      await refusesWithText(
-        cluster,
+      await cluster.refuses(
         reason,
         'verify',
         `{"cluster_verify_checks":["${check}"],"cluster_verify_timeout":30}`,

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict'
 import { type Cluster, isKubeadm } from '../driver/cluster.js'
 import { eventually } from '../driver/eventually.js'
-import { refusesWithText } from './refusal.js'
 
 export const directoryOf = (cluster: Cluster): string =>
   isKubeadm(cluster) ? '/srv/orders' : '/var/lib/rancher/k3s/storage/pvc-1_default_orders'
@@ -88,7 +87,7 @@ export async function reinstalled(cluster: Cluster): Promise<void> {
   cluster.setAgents(['agent-1', 'agent-2'])
   await cluster.play('scale')
   await createVolume(cluster, 'agent-2')
-  await refusesWithText(cluster, /declare no controller/, 'reboot', 'drain=true', '--limit=agent-2')
+  await cluster.refuses(/declare no controller/, 'reboot', 'drain=true', '--limit=agent-2')
   assert.equal(await readOrder(cluster), 'one')
 
   await cluster.lab.fresh('agent-2')

@@ -3,7 +3,6 @@ import { execFileSync } from 'node:child_process'
 import { mkdtempSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Cluster, isKubeadm } from '../driver/cluster.js'
-import { refusesWithText } from './refusal.js'
 
 /** Checks that kubectl accepts the server at an address that its certificate lacks, also after a later run. */
 export async function tunnel(cluster: Cluster): Promise<void> {
@@ -56,7 +55,7 @@ export async function expiringCertificate(cluster: Cluster): Promise<void> {
 export async function forcedReboot(cluster: Cluster): Promise<void> {
   await cluster.kubectl(`run bare --image=none --overrides='{"spec":{"nodeName":"agent-1"}}'`)
   await cluster.onAll('touch /run/same-boot')
-  await refusesWithText(cluster, /no controller/, 'reboot', '--node=agent-1', '--drain')
+  await cluster.refuses(/no controller/, 'reboot', '--node=agent-1', '--drain')
   await cluster.play('reboot', '--node=agent-1', '--force-drain')
   assert.deepEqual(
     await cluster.onAll('find /run -maxdepth 1 -name same-boot'),
