@@ -67,17 +67,21 @@ export function requestCanary(cluster: Cluster, host: string): Promise<string> {
   )
 }
 
-/** Asserts that these servers return the Secret, that all nodes are Ready, and that the Deployment responds on each host. */
+/** Asserts that these servers return the Secret, that all nodes are Ready, and that the Deployment responds on each node. */
 export async function checkCanaries(cluster: Cluster, servers: readonly string[]): Promise<void> {
   for (const server of servers) {
     const { data } = JSON.parse(await cluster.kubectl('get secret canary -o json', server))
     assert.deepEqual(data, { 'index.html': btoa(secret) })
   }
   await eventually(async () => {
-    assert.doesNotMatch(await cluster.kubectl('get nodes'), /NotReady|SchedulingDisabled/)
+    const nodes = await cluster.kubectl('get nodes -o wide --no-headers')
+    assert.doesNotMatch(nodes, /NotReady|SchedulingDisabled/)
     assert.equal((await cluster.kubectl('get pods -l app=canary')).match(/Running/g)?.length, 2)
     if (!runsContainers(cluster)) return
     assert.equal(await cluster.kubectl('exec deployment/canary -- cat /www/index.html'), secret)
-    for (const host of cluster.hosts) assert.equal(await requestCanary(cluster, host), secret)
+    for (const node of nodes.split('\n')) {
+      const host = cluster.lab.hosts.find(({ address }) => node.includes(` ${address} `)) ?? assert.fail(node)
+      assert.equal(await requestCanary(cluster, host.name), secret)
+    }
   })
 }
