@@ -14,7 +14,8 @@ export const runsContainers = (cluster: Cluster): boolean =>
 export async function busybox(cluster: Cluster, host = cluster.hosts.at(-1)!): Promise<string> {
   if (isKubeadm(cluster) || !runsContainers(cluster))
     return String(cluster.vars.cluster_verify_image ?? 'busybox:1.37.0')
-  return cluster.sh(host, "k3s ctr images ls -q | grep -m 1 'busybox:'")
+  // k3s may still import its images when the node is Ready.
+  return eventually(() => cluster.sh(host, "k3s ctr images ls -q | grep -m 1 'busybox:'"), 600_000)
 }
 
 /** Creates a Secret, and a Deployment that serves it over HTTP. With kubeadm, that has a PodDisruptionBudget. */
