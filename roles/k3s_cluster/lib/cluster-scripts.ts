@@ -4,14 +4,13 @@ import { kubectlFunction } from 'tsplay/roles/kube_modules/lib/args.js'
 /**
  * Prints `nodes` or `error`, and then `members`, each before its output. Without a quorum, kubectl waits several times for
  * its limit, so a watchdog ends it once etcd has had no leader for longer than an election takes.
+ * It uses no temporary file, because the disk may be full.
  */
 export const listScript = shellScript(
   'k3s-cluster-info',
   'probe',
   ['kubectl', 'columns', 'pki', 'limit', 'election'],
-  `dir=$(mktemp -d) || exit 1
-trap 'rm -rf -- "$dir"' EXIT
-request() {
+  `request() {
   eval "exec $kubectl get \\"\\$@\\" --request-timeout=\${limit}s"
 }
 # A member that has started without a quorum serves only its metrics and its peers.
@@ -23,28 +22,32 @@ ask_as_peer() (
   request --raw /members --kubeconfig=/dev/null --server=https://127.0.0.1:2380 "--certificate-authority=$pki/etcd/peer-ca.crt" \\
     "--client-certificate=$pki/etcd/peer-server-client.crt" "--client-key=$pki/etcd/peer-server-client.key" 2>/dev/null
 )
-# Most of the time of a request is the start of kubectl, so both run at the same time.
-request --raw /db/info >"$dir/members" 2>"$dir/members-error" &
-members=$!
-request nodes -o "jsonpath=$columns" >"$dir/nodes" 2>"$dir/error" &
-nodes=$!
-{ sleep 2 && lacks_leader && sleep "$election" && lacks_leader && kill "$nodes" "$members"; } >/dev/null 2>&1 </dev/null &
-watchdog=$!
-wait "$nodes" 2>/dev/null
-status=$?
-kill "$watchdog" 2>/dev/null
-if [ "$status" = 0 ]; then
-  printf 'nodes\\n%s\\nmembers\\n' "$(cat "$dir/nodes")"
-  if wait "$members"; then cat "$dir/members"
-  # With bind-address, k3s forbids the request.
-  elif [ -n "$pki" ] && grep -qi forbidden "$dir/members-error" && peers=$(ask_as_peer); then printf '{"members":%s}\\n' "$peers"
-  else tail -n 1 "$dir/members-error"
+list_nodes() {
+  request nodes -o "jsonpath=$columns" 2>&1 </dev/null &
+  pid=$!
+  { sleep 2 && lacks_leader && sleep "$election" && lacks_leader && kill "$pid"; } >/dev/null 2>&1 </dev/null &
+  watchdog=$!
+  wait "$pid" 2>/dev/null
+  status=$?
+  kill "$watchdog" 2>/dev/null
+  return "$status"
+}
+# Most of the time of a request is the start of kubectl, so both run at the same time. The pipe has the PID, and then the answer.
+{ sh -c 'echo "$PPID"'; request --raw /db/info 2>&1; } | {
+  read -r members
+  if nodes=$(list_nodes); then
+    info=$(tail -n 1)
+    # With bind-address, k3s forbids the request.
+    case $info in
+      [!{]*[Ff]orbidden*) [ -n "$pki" ] && peers=$(ask_as_peer) && info=$(printf '{"members":%s}' "$peers") ;;
+    esac
+    printf 'nodes\\n%s\\nmembers\\n%s\\n' "$nodes" "$info"
+  else
+    kill "$members" 2>/dev/null
+    printf 'error\\n%s\\nmembers\\n' "$(printf '%s\\n' "$nodes" | tail -n 1)"
+    if lacks_leader; then printf '{"members":%s}\\n' "$(ask_as_peer)"; fi
   fi
-else
-  kill "$members" 2>/dev/null
-  printf 'error\\n%s\\nmembers\\n' "$(tail -n 1 "$dir/error")"
-  if lacks_leader; then printf '{"members":%s}\\n' "$(ask_as_peer)"; fi
-fi`,
+}`,
 )
 
 /** Prints the servers that respond: an agentless server has no node, and a node stays Ready for a while after k3s has stopped. */

@@ -100,6 +100,7 @@ export const topologies = {
     steps: [
       'create',
       'fullDisk',
+      'fullTmp',
       'cordoned',
       'oldInventory',
       'spaceAlarm',

@@ -124,7 +124,7 @@ export const kubeadmScenarios = {
   'kubeadm-broken': scenarioOf({
     servers: 1,
     steps:
-      'create fullDisk cordoned oldInventory stoppedRuntime spaceAlarm crashingApi expiredCertificates changedAddress resetWithoutApi',
+      'create fullDisk fullTmp cordoned oldInventory stoppedRuntime spaceAlarm crashingApi expiredCertificates changedAddress resetWithoutApi',
   }),
   'kubeadm-absent': scenarioOf({ servers: 1, steps: 'create cutAgent withoutAgent catchUp' }),
   'kubeadm-unfinished': scenarioOf({

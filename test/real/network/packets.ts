@@ -9,7 +9,7 @@ const [nodePort, hostPort] = [30088, 8088]
 
 /** Runs a web server on each node, which answers with the node's name, also at a host port and through a Service. */
 export async function createWebServers(cluster: Cluster): Promise<void> {
-  const image = await eventually(() => busybox(cluster, 'server-1'))
+  const image = await busybox(cluster, 'server-1')
   await cluster.kubectl(`apply -f - <<'END'
 apiVersion: v1
 kind: Service

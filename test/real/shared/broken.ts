@@ -50,6 +50,20 @@ export async function fullDisk(cluster: Patient): Promise<void> {
   await cluster.sh('agent-1', 'umount --lazy /var/log')
 }
 
+/** A server that cannot write temporary files still reports its nodes. */
+export async function fullTmp(cluster: Patient): Promise<void> {
+  const folders = '/tmp /var/tmp /var/log'
+  await cluster.sh(
+    'server-1',
+    `for dir in ${folders}; do mount -t tmpfs -o size=64k small $dir; cat /dev/zero >$dir/big; done 2>/dev/null; true`,
+  )
+  try {
+    assert.deepEqual((await diagnosed(cluster, 'disk')).hosts, ['server-1'])
+  } finally {
+    await cluster.sh('server-1', `umount --lazy ${folders}`)
+  }
+}
+
 /** Drops the agent's packets to the API on the lab's bridge. */
 export async function blockedPort(cluster: Patient): Promise<void> {
   const { dir, hosts } = cluster.lab

@@ -102,18 +102,7 @@ it('a server that gets its old address back', async () => {
   await healthy(cluster)
 })
 
-it('a host whose directories for temporary files are full too', async () => {
-  const folders = '/tmp /var/tmp /var/log'
-  await cluster.sh(
-    'server-1',
-    `for dir in ${folders}; do mount -t tmpfs -o size=64k small $dir; cat /dev/zero >$dir/big; done 2>/dev/null; true`,
-  )
-  try {
-    expect((await diagnosed(cluster, 'disk')).hosts).toEqual(['server-1'])
-  } finally {
-    await cluster.sh('server-1', `umount --lazy ${folders}`)
-  }
-})
+it('a host whose directories for temporary files are full too', () => broken.fullTmp(cluster))
 
 it('a backup and an upgrade check the space first', async () => {
   const data = '/var/lib/rancher/k3s'

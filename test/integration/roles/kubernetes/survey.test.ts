@@ -78,7 +78,9 @@ it('reads installed packaged charts and their releases with two starts of kubect
 
 it.each(['dash', 'bash', 'busybox'])('reads the nodes, or the error, under %s', async (shell) => {
   await create({ apiVersion: 'v1', kind: 'Node', metadata: { name: shell } })
-  const read = async (kubectl: string) => (await api.run('k3s_cluster_info', { kubectl }, { shell })).fields
+  // As on a full disk, no temporary file can be written.
+  const host = { shell, env: { TMPDIR: '/dev/null' } }
+  const read = async (kubectl: string) => (await api.run('k3s_cluster_info', { kubectl }, host)).fields
   const nodes = expect.arrayContaining([expect.objectContaining({ name: shell })])
   expect(await read('kubectl')).toMatchObject({ answered: true, nodes })
   expect(await read('kubectl --token=wrong')).toMatchObject({
