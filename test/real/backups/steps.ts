@@ -97,7 +97,7 @@ async function onSmallDisk(cluster: ExampleCluster, work: () => Promise<void>): 
   await whileStopped(`rm -r /mnt/k3s/server; cp -a ${server} /mnt/k3s; umount -l ${data} /mnt/k3s`)
 }
 
-export const fullDisk = (cluster: ExampleCluster): Promise<void> =>
+export const backupOnFullDisk = (cluster: ExampleCluster): Promise<void> =>
   onSmallDisk(cluster, async () => {
     const sh = (script: string) => cluster.sh('server-1', `cd ${server} && ${script}`)
     const state = async () => ({

@@ -171,7 +171,7 @@ export const topologies = {
       'largeDatabase',
       'onlineBackups',
       'scheduledSqlite',
-      'fullDisk',
+      'backupOnFullDisk',
       'scheduledEtcd',
       'reset',
     ],
