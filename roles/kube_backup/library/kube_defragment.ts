@@ -39,11 +39,23 @@ done
 echo "$status"`,
 )
 
+// A request is lost if this member or the leader restarts meanwhile. Each is safe to repeat.
 const requestScript = shellScript(
   'kube-etcd-request',
   'apply',
   ['gateway', 'limit', 'route', 'body'],
-  `${gatewayFunction}etcd "$route" "$body"`,
+  `${gatewayFunction}deadline=$(($(date +%s) + limit / 5))
+while :; do
+  answer=$(etcd "$route" "$body")
+  status=$?
+  case $answer in
+    *ServiceUnavailable* | *refused* | *'connection reset'* | *EOF*) [ "$(date +%s)" -lt "$deadline" ] || break ;;
+    *) break ;;
+  esac
+  sleep 1
+done
+printf '%s\\n' "$answer"
+exit "$status"`,
 )
 
 const connection = ({ distribution, kubectl, pki, timeout }: Args) => ({
