@@ -18,6 +18,7 @@ writeFileSync(
   `#!/bin/sh
 for word; do case $word in /v3/*) route=$word ;; esac; done
 echo "$route $(cat)" >>"$0.log"
+if [ "$route" = /v3/maintenance/defragment ] && cat "$0.error" 2>/dev/null; then rm "$0.error"; exit 1; fi
 echo '{"header":{"revision":"7"},"leader":"1","dbSize":"2048","errors":["alarm:NOSPACE"]}'
 `,
   { mode: 0o755 },
@@ -87,5 +88,16 @@ describe.each(shellNames)('under %s', (shell) => {
       '/v3/kv/compaction {"revision":"7","physical":true}',
       '/v3/maintenance/defragment {}',
     ])
+  })
+
+  it('kube_defragment repeats a lost request, but not a rejected one', async () => {
+    const defragmentAfter = (reason: string) => {
+      writeFileSync(log, '')
+      writeFileSync(`${kubectl}.error`, `Error from server (${reason})`)
+      return run('kube_defragment', { ...etcd, disarm: false })
+    }
+    await defragmentAfter('ServiceUnavailable')
+    expect(readFileSync(log, 'utf8').match(/defragment/g)).toHaveLength(2)
+    await expect(defragmentAfter('Forbidden')).rejects.toThrow(/Forbidden/)
   })
 })
