@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
-import { readdirSync } from 'node:fs'
-import { join } from 'node:path'
+import { basename } from 'node:path'
 import { type Cluster, isKubeadm } from '../driver/cluster.js'
 import { eventually } from '../driver/eventually.js'
 import { diagnosed, follow, healthy, serversOf } from './advice.js'
+import { latestBackup } from './backups.js'
 
 const overwrite = (files: string) =>
   `for file in ${files}; do [ ! -e $file ] || head -c 1M /dev/urandom >$file; done`
@@ -24,14 +24,12 @@ export async function damagedMember(cluster: Cluster): Promise<void> {
 
 /** Damages the datastore of every server, and restores a backup. New pods must then read the Secret, which was deleted after the backup. */
 export async function deadApi(cluster: Cluster): Promise<void> {
-  const backups = join(cluster.dir, 'dead-api')
-  await cluster.play('backup', `backup_dir=${backups}`, ...(isKubeadm(cluster) ? [] : ['sqlite=stop']))
-  const folder = join(backups, readdirSync(backups).at(-1)!)
+  await cluster.play('backup', ...(isKubeadm(cluster) ? [] : ['sqlite=stop']))
   await cluster.kubectl('delete secret canary')
   await Promise.all(serversOf(cluster).map((host) => damage(cluster, host)))
   await assert.rejects(cluster.kubectl('get nodes --request-timeout=5s'))
   const { steps } = await diagnosed(cluster, 'datastore')
-  assert.match(steps[0]!.command!, /restore.yaml -e backup=DIRECTORY$/)
-  await cluster.play('restore', `backup=${join(folder, readdirSync(folder).sort().at(-1)!)}`)
+  assert.equal(basename(steps[0]!.command!), basename(latestBackup(cluster)))
+  await follow(cluster, steps.slice(0, 1))
   await eventually(() => cluster.kubectl('delete pods -l app=canary'))
 }
