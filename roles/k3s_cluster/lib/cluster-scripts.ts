@@ -39,7 +39,8 @@ list_nodes() {
     info=$(tail -n 1)
     # With bind-address, k3s forbids the request.
     case $info in
-      [!{]*[Ff]orbidden*) [ -n "$pki" ] && peers=$(ask_as_peer) && info=$(printf '{"members":%s}' "$peers") ;;
+      '{'*) ;;
+      *[Ff]orbidden*) [ -n "$pki" ] && peers=$(ask_as_peer) && info=$(printf '{"members":%s}' "$peers") ;;
     esac
     printf 'nodes\\n%s\\nmembers\\n%s\\n' "$nodes" "$info"
   else
