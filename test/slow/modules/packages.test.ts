@@ -50,7 +50,7 @@ printf '[options]\\nSigLevel = Never\\nArchitecture = x86_64\\n[lab]\\nServer = 
 const publish = (version: number) => `
 cd /root/build && cp rpm/noarch/*-${version}.0-1.noarch.rpm /srv/rpm/ && createrepo_c -q /srv/rpm
 # pacman downloads a database only if its timestamp, in whole seconds, is newer than that of the local copy.
-while [ "$(stat -L -c %Y /srv/pac/lab.db 2>&1)" = "$(date +%s)" ]; do sleep 0.1; done
+while [ "$(stat -L -c %Y /var/lib/pacman/sync/lab.db 2>&1)" = "$(date +%s)" ]; do sleep 0.1; done
 cp *-${version}.0-1-any.pkg.tar.gz /srv/pac/ && repo-add -q /srv/pac/lab.db.tar.gz *-${version}.0-1-any.pkg.tar.gz`
 
 // Debian's libzypp may fail to read its cache after rpm has changed the database directly.
