@@ -45,6 +45,8 @@ export const mix: Bench = {
   async measure(bed, settings) {
     const { peers, baseline } = settings
     if (peers.length > 0) await installPeers()
+    // The mix expects running services, and the lab starts this one on demand.
+    await Promise.all(bed.hosts.map(({ name }) => bed.onHost(name, 'systemctl start systemd-logind')))
     const contenders = (await contendersOn(bed, settings)).filter(({ peer }) => !peer || peers.includes(peer))
     const times = new Map(contenders.map(({ name }) => [name, { first: [], second: [] } as Times]))
     const rounds = Math.max(...contenders.map(({ rounds }) => rounds))
