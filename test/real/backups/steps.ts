@@ -4,7 +4,7 @@ import { latestBackup } from '../defaults/backups.js'
 import { eventually } from '../driver/eventually.js'
 import type { ExampleCluster } from '../k3s/example.js'
 import { apply } from '../shared/apply.js'
-import { readStatus } from '../shared/status.js'
+import { expectRecentBackup, readStatus } from '../shared/status.js'
 import { configMapClient, whileWriting } from './writer.js'
 
 const data = '/var/lib/rancher/k3s'
@@ -12,11 +12,6 @@ const server = `${data}/server`
 const processOf = (cluster: ExampleCluster) => cluster.sh('server-1', 'systemctl show -P MainPID k3s')
 const scheduled = async (cluster: ExampleCluster) =>
   (await cluster.sh('server-1', `ls ${server}/tsplay`)).match(/scheduled-.*/g) ?? []
-
-async function expectRecentBackup(cluster: ExampleCluster, seconds: number): Promise<void> {
-  const { backup_age_seconds: age } = await readStatus(cluster)
-  assert.ok(age !== null && age < seconds, `the age of the newest backup is ${age}`)
-}
 
 async function expectWrites(
   cluster: ExampleCluster,

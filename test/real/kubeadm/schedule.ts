@@ -3,7 +3,7 @@ import { basename } from 'node:path'
 import type { Cluster } from '../driver/cluster.js'
 import { eventually } from '../driver/eventually.js'
 import { latestBackup } from '../shared/backups.js'
-import { readStatus } from '../shared/status.js'
+import { expectRecentBackup } from '../shared/status.js'
 
 const directory = '/var/backups/kubeadm'
 
@@ -31,8 +31,7 @@ export async function schedule(cluster: Cluster): Promise<void> {
   await cluster.play('cluster')
   const last = (await list()).at(-1)!
   await eventually(async () => assert.notEqual((await list()).at(-1), last))
-  const { backup_age_seconds: age } = await readStatus(cluster)
-  assert.ok(age !== null && age < 120, `the age of the newest backup is ${age}`)
+  await expectRecentBackup(cluster, 120)
 
   cluster.set({ cluster_backup_interval: undefined })
   await cluster.play('cluster')

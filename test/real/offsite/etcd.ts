@@ -97,7 +97,7 @@ export const etcdSteps: Record<string, (site: Site) => Promise<void>> = {
     const { cluster, store } = site
     await store.stop()
     await expectRefusal(site, ['bucket', 'Failed to connect'], whole)
-    await eventually(async () => assert.match(await backupFindings(site), /S3/))
+    await eventually(async () => assert.match(await backupFindings(site), /upload to S3 has failed/))
     expectProblem((await cluster.report('snapshots')).warnings, 'bucket')
     await cluster.tsplay(restore(cluster, 'latest'))
     await cluster.expectData()

@@ -15,3 +15,8 @@ export async function readStatus(cluster: Cluster, ...words: string[]): Promise<
 export function expectVoters({ etcd }: ClusterStatus, count: number): void {
   assert.deepEqual([etcd?.members ?? 0, etcd?.voting ?? 0], [count, count])
 }
+
+export async function expectRecentBackup(cluster: Cluster, seconds: number): Promise<void> {
+  const { backup_age_seconds: age } = await readStatus(cluster)
+  assert.ok(age !== null && age < seconds, `the age of the newest backup is ${age}`)
+}
