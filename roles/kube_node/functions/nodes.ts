@@ -40,16 +40,20 @@ export const kubeMarksPhase = pure((spec: Spec, state: State, hosts: Hosts): Pha
   }
 })
 
-/** Formats the nodes as `kubectl get nodes` does. */
+/** Formats the nodes as `kubectl get nodes` does. k3s labels the node of a server some time after it has registered. */
 export const kubeNodeTable = pure(
-  (nodes: readonly Pick<KnownNode, 'name' | 'ready' | 'version' | 'labels'>[]) =>
+  (
+    nodes: readonly Pick<KnownNode, 'name' | 'ready' | 'version' | 'labels'>[],
+    servers: readonly string[] = [],
+  ) =>
     alignColumns([
       ['NODE', 'STATUS', 'ROLES', 'VERSION'],
       ...nodes.map(({ name, ready, version, labels = {} }) => {
         const roles = Object.keys(labels).flatMap(
           (key) => /^node-role\.kubernetes\.io\/(.*)/.exec(key)?.[1] ?? [],
         )
-        return [name, ready ? 'Ready' : 'NotReady', roles.join(',') || 'agent', version ?? '']
+        const role = roles.join(',') || (servers.includes(name) ? 'server' : 'agent')
+        return [name, ready ? 'Ready' : 'NotReady', role, version ?? '']
       }),
     ]),
 )

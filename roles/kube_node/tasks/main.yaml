@@ -26,6 +26,6 @@
 
 - name: Show the nodes
   vars: { tsplay_topic: overview }
-  debug: { msg: <%= kubeNodeTable(kube_known_nodes) %> }
+  debug: { msg: "<%= kubeNodeTable(kube_known_nodes, kube_servers.flatMap(host => kube_state.hosts[host]?.node ?? [])) %>" }
   run_once: true
   when: kube_api_host !== null

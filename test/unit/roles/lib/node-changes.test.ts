@@ -52,13 +52,18 @@ describe('kubeMarkChanges', () => {
 it('formats a node with its readiness, roles and release', () => {
   const labels = { 'node-role.kubernetes.io/control-plane': 'true', 'node-role.kubernetes.io/etcd': 'true' }
   expect(
-    kubeNodeTable([
-      { name: 'a1', ready: true, version: 'v2' },
-      { name: 's1', ready: false, version: 'v1', labels },
-    ]),
+    kubeNodeTable(
+      [
+        { name: 'a1', ready: true, version: 'v2' },
+        { name: 's1', ready: false, version: 'v1', labels },
+        { name: 's2', ready: true, version: 'v2' },
+      ],
+      ['s1', 's2'],
+    ),
   ).toEqual([
     'NODE  STATUS    ROLES               VERSION',
     'a1    Ready     agent               v2',
     's1    NotReady  control-plane,etcd  v1',
+    's2    Ready     server              v2',
   ])
 })
