@@ -1,5 +1,5 @@
 import { defineModule, ModuleFailure, z } from 'tsplay'
-import { bool, outputText, seconds, service, shellScript } from 'tsplay/kit'
+import { bool, outputText, seconds, service, shellScript, withCode } from 'tsplay/kit'
 import { logPatterns } from '../lib/failures.js'
 import { logFunctions, logValues, readLog, unit } from '../lib/log.js'
 
@@ -126,7 +126,7 @@ export const k3sStart = defineModule({
     const detail = found.cause === null ? last : `likely: ${found.cause}`
     const message = `could not ${verb} ${unit}.service ${outcomeText}`
     const cause = detail === undefined ? message : `${message}\n  ${detail}`
-    throw new ModuleFailure(found.cause === null ? cause : { cause }, { ...found }).coded('node-failed')
+    throw new ModuleFailure(found.cause === null ? cause : withCode('node-failed', cause), { ...found })
   },
   result: (args, state) => service.result!(asService(args), state),
 })

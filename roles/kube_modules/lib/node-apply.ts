@@ -79,17 +79,26 @@ export async function applyNode(
 /** Returns stderr without the spaces that the script prints to detect a closed connection. */
 const messagesOf = ({ stderr }: Completed): string => outputText(stderr).replace(/^ +/gm, '').trimEnd()
 
-function stepFailure(args: NodeArgs, step: NodeStep | undefined, output: Completed) {
-  const { code } = output
+const forceDrain = 'With --force-drain, a cluster command continues anyway.'
+
+function stepFailure(args: NodeArgs, step: NodeStep | undefined, output: Completed): ModuleFailure {
   const stderr = messagesOf(output)
-  const stderrTail = stderr.split('\n').slice(-8).join('\n')
+  const fields = { rc: output.code, stderr }
+  const printed = stderr.split('\n').slice(-8).join('\n')
   const headline = `could not ${step?.description ?? `change node ${args.name}`}`
+  if (!step?.drains) return new ModuleFailure(`${headline}: ${printed}`, fields)
   const [pods = '', budgets = ''] = outputText(output.stdout).split('=== budgets\n')
-  const blockedPods = step?.drains ? heldPods(stderr, pods, budgets) : []
-  if (blockedPods.length === 0) return new ModuleFailure(`${headline}: ${stderrTail}`, { rc: code, stderr })
+  const held = heldPods(stderr, pods, budgets)
+  if (held.length === 0) {
+    // kubectl advises its own --force.
+    const advice = stderr.includes('declare no controller')
+      ? `\nNothing would start these pods again. Delete them, or set force in the options of the drain (cluster_drain). ${forceDrain}`
+      : ''
+    return new ModuleFailure(`${headline}: ${printed}${advice}`, fields).coded('drain-failed')
+  }
   const advice =
-    'Add replicas on other nodes so that the PodDisruptionBudget allows an eviction, or change the options of the drain (cluster_drain in the k3s playbooks): ' +
-    'a longer timeout, a pod_selector without these pods, or disable_eviction to ignore PodDisruptionBudgets. With --force-drain, a cluster command continues anyway.'
-  const message = `${headline} within ${args.drain?.timeout} s:\n${heldText(blockedPods)}\n${advice}\nkubectl printed: ${stderrTail}`
-  return new ModuleFailure(message, { rc: code, stderr, held: blockedPods })
+    'Add replicas on other nodes so that the PodDisruptionBudget allows an eviction, or change the options of the drain (cluster_drain): ' +
+    `a longer timeout, a pod_selector without these pods, or disable_eviction to ignore PodDisruptionBudgets. ${forceDrain}`
+  const message = `${headline} within ${args.drain?.timeout} s:\n${heldText(held)}\n${advice}\nkubectl printed: ${printed}`
+  return new ModuleFailure(message, { ...fields, held }).coded('drain-failed')
 }

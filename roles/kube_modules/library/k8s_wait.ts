@@ -205,7 +205,7 @@ export const k8sWait = defineModule({
     throw new ModuleFailure(
       `waited ${args.timeout} s for ${describeConditions(args)}; last seen: ${seen}`,
       fields,
-    )
+    ).coded('timeout')
   },
   result: (_args, { seen }) => ({ seen, elapsed: 0 }),
 })

@@ -51,7 +51,7 @@ export function shownProblem(reason: Reason, scopeOf?: ScopeOf): ShownProblem {
   }
 }
 
-/** Returns the problems or warnings of an item. A shipped task foresees that a host is unusable, and that a rule refuses. */
+/** Returns the problems or warnings of an item. A shipped task foresees an unusable host, a refusal, and each failure with a code. */
 export function problemFields(
   { task, batch }: Pick<TaskRun, 'task' | 'batch'>,
   { status, reasons, failedIn, message = '', hint, connectError, problemCode }: ItemOutcome,
@@ -68,7 +68,8 @@ export function problemFields(
   ]
   // The gathering of facts belongs to its play.
   const isShipped = task.isShipped ?? batch.play.isShipped
-  if (!given && !((failedIn === 'connection' || task.action.kind === 'control') && isShipped)) return {}
+  const isRefusal = task.action.kind === 'control'
+  if (!given && !((code !== undefined || failedIn === 'connection' || isRefusal) && isShipped)) return {}
   if (connectError === 'host-key-unknown') return { problems: ofMessage(acceptKeys) }
   const ways = isNoAnswer(connectError) && scopeOf(undefined).lookup(playbookVariables.noAnswer)?.value
   if (Array.isArray(ways))
@@ -79,11 +80,12 @@ export function problemFields(
     }
   const problems = given ?? ofMessage()
   const last = problems.at(-1)
+  const isTransient = connectError ? transientCodes.includes(connectError) : !given && !isRefusal && !!code
   return {
     problems:
       last && hint
         ? problems.with(-1, { ...last, remedies: [...last.remedies, { text: `hint: ${hint}` }] })
         : problems,
-    ...(connectError && transientCodes.includes(connectError) && { isTransient: true }),
+    ...(isTransient && { isTransient }),
   }
 }

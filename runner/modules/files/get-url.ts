@@ -163,6 +163,10 @@ async function probeDestination(
   return name === base ? found : probeDestination(host, args, name, true)
 }
 
+function failDownload(error: unknown): never {
+  throw error instanceof ModuleFailure ? error.coded('download') : error
+}
+
 /** Downloads a file to the host. */
 export const getUrl = defineModule({
   name: 'get_url',
@@ -180,7 +184,10 @@ export const getUrl = defineModule({
   args,
   aliases: { username: 'url_username', password: 'url_password' },
   async probe(host, args: Args) {
-    const [found, sum] = await Promise.all([probeDestination(host, args), wantedSum(host, args)])
+    const [found, sum] = await Promise.all([
+      probeDestination(host, args),
+      wantedSum(host, args).catch(failDownload),
+    ])
     return { ...found, sum, stale: await isStale(host, args, found.answer) }
   },
   diff(args, { answer, here, sum, stale }) {
@@ -198,12 +205,14 @@ export const getUrl = defineModule({
       const { timeout, ...spec } = downloadOf(args, args.url, undefined)
       const values = { url: args.url, timeout: `${Math.ceil(timeout)}`, ...webOptions(spec) }
       const reason = outputText((await host.query(headScript(values))).stdout)
-      if (reason !== '') throw new ModuleFailure(`could not fetch ${args.url}: ${reason}`)
+      if (reason !== '') failDownload(new ModuleFailure(`could not fetch ${args.url}: ${reason}`))
     }
     return missingOwners(host, args)
   },
   async apply(host, args, { data, summary }) {
-    const fields = await applyFile(host, await downloadOnController(host, args, data))
+    const fields = await downloadOnController(host, args, data)
+      .then((work) => applyFile(host, work))
+      .catch(failDownload)
     // A download with the same content leaves the file in place, so that only its attributes can change.
     const isKept = data.kind === 'write' && data.spec.before.sha256 === fields.checksum
     const isSame = isKept && phraseTexts(summary).length === 1

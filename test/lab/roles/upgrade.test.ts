@@ -2,6 +2,7 @@ import { spawn } from 'node:child_process'
 import { cpSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
+import { expectProblem, reportOf } from '../../real/driver/report.js'
 import { isSlow } from '../../slow.js'
 import { faultFile, type K3sHosts, k3sHosts } from '../k3s/hosts.js'
 import { type Lab, openLab } from '../lab.js'
@@ -187,11 +188,22 @@ describe('an upgrade with failures', () => {
     await kubectl('apply -f /root/guarded.yaml')
     await expect.poll(() => kubectl('get pods -n precious'), { timeout: 20_000 }).toContain('Running')
     const stopped = await play(inventoryAt(nextVersion, { cluster_drain: { timeout: 3 } }), 'upgrade')
-    expect(failures(stopped)).toMatch(/could not drain node server-1[\s\S]*disruption budget/)
+    expectProblem(reportOf(stopped.events).problems, ['drain-failed', 'server-1', 'disruption budget'])
     expect(stopped.code).toBe(2)
     expect(await versions()).toEqual(onEveryNode(initialVersion))
     await etcd.expectHealthy('pods-may-not-go')
     await kubectl('delete -f /root/guarded.yaml')
+  })
+
+  it('refuses wrong options of the drain at their line', async () => {
+    const refused = await play(
+      inventoryAt(nextVersion, { cluster_drain: { pod_selecter: 'a', timeout: 0 } }),
+      'upgrade',
+    )
+    const { problems } = reportOf(refused.events)
+    expectProblem(problems, ['wrong-setting', 'pod_selecter', 'Write pod_selector', 'timeout'])
+    for (const { at } of problems) expect(at).toMatch(/:\d+:\d+$/)
+    expect(await versions()).toEqual(onEveryNode(initialVersion))
   })
 
   it('keeps the old release if the disk is full', async () => {

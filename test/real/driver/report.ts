@@ -15,8 +15,13 @@ export function readReport(jsonl: string): Report {
     .split('\n')
     .filter((line) => line.startsWith('{'))
     .map((line): RunEvent => JSON.parse(line))
+  const hasEnded = events.some(({ type }) => type === 'run_finished')
+  assert.ok(hasEnded, `the output has no finished run:\n${jsonl.slice(-3000)}`)
+  return reportOf(events)
+}
+
+export function reportOf(events: readonly RunEvent[]): Report {
   const ends = events.filter((event) => event.type === 'run_finished')
-  assert.ok(ends.length > 0, `the output has no finished run:\n${jsonl.slice(-3000)}`)
   const tasks = events.filter((event) => event.type === 'host_finished')
   const items = tasks.flatMap(({ result }) => (result.ignored ? [] : result.items))
   return {

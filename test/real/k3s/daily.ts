@@ -57,7 +57,11 @@ END`)
   await eventually(async () => assert.match(await cluster.kubectl('get pod storage'), /Running/))
   cluster.set({ cluster_pool_sizes: { [pool]: 1 } })
   await cluster.refuses(['unhealthy', 'cluster_pool_sizes'], 'status', 'strict=true')
-  await cluster.refuses(/pod_selecter/, 'upgrade', '{"cluster_drain":{"pod_selecter":"a"}}')
+  await cluster.refuses(
+    ['wrong-setting', 'pod_selecter'],
+    'upgrade',
+    '{"cluster_drain":{"pod_selecter":"a"}}',
+  )
   await cluster.refuses(
     ['not-removed', 'keep-storage', 'default/storage'],
     'scale',
@@ -125,7 +129,7 @@ export async function plugin(cluster: ExampleCluster): Promise<void> {
   const file = join(cluster.dir, 'plugin.yaml')
   cluster.set({ cluster_manifests: [file] })
   writeFileSync(file, 'apiVersion: v1\nkind: ConfigMap\nmetadata: { name: no-plugin }\n')
-  await cluster.refuses(/network not ready/, 'cluster', 'k3s_ready_timeout=1')
+  await cluster.refuses(['timeout', 'network not ready'], 'cluster', 'k3s_ready_timeout=1')
   if (!runsContainers(cluster)) return
   writeFileSync(file, pluginManifest(await busybox(cluster)))
   await cluster.play('cluster')

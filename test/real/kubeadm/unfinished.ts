@@ -27,7 +27,7 @@ export async function unreadyNode(cluster: Cluster): Promise<void> {
   cluster.set({ cluster_node_labels: { round: 'ready' } })
   await failingApply(cluster)
   await expectCheckFirst(cluster, 'agent-1', /readiness/)
-  assert.match(await failingApply(cluster), /waited \d+ s for node agent-1/)
+  await cluster.failsWith(['timeout', 'agent-1'], 'apply', '--yes', 'kubeadm_timeout=4')
   await cluster.sh('agent-1', `rm ${file}`)
   await apply(cluster)
   await expectNodes(cluster, 'agent-1', 'server-1')

@@ -33,6 +33,8 @@ it('the catalogue has exactly the codes in use, each once', () => {
       .flatMap(({ text }) => captures(text, /\b(?:withCode|withDefaultCode|coded|ofCluster)\(([^,)]+)/g))
       .flatMap(literals),
     ...causes,
+    // The module get_url gives this one.
+    'download',
     ...captures(status.text, /(?:&& |[?:] \[?)\[\s*'([a-z-]+)',/g),
     ...steps.flatMap((step) => entriesOf(child(step, 'kube_status', 'problems'))).map(({ key }) => key),
   ])
@@ -49,4 +51,19 @@ it.each([
   const run = { task: { isShipped: true, action: { kind: 'control' } } }
   const { problems } = problemFields(run as never, failedItem(undefined, error), () => expect.unreachable())
   expect(problems).toEqual(codes.map((code) => expect.objectContaining({ code, cause: 'x' })))
+})
+
+it('a coded failure of a module is a problem only in a shipped task, and keeps the command for a retry', () => {
+  const fieldsOf = (isShipped: boolean, error: Error) =>
+    problemFields(
+      { task: { isShipped, action: { kind: 'module' } } } as never,
+      failedItem(undefined, error),
+      () => expect.unreachable(),
+    )
+  const coded = new ModuleFailure('x').coded('timeout')
+  expect(fieldsOf(true, coded)).toMatchObject({
+    problems: [{ code: 'timeout', cause: 'x' }],
+    isTransient: true,
+  })
+  expect([fieldsOf(false, coded), fieldsOf(true, new ModuleFailure('x'))]).toEqual([{}, {}])
 })

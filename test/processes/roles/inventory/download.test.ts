@@ -2,6 +2,7 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { expect, it, onTestFinished } from 'vitest'
 import { kubeadmAirgapFiles } from '../../../../roles/kubeadm_install/functions/airgap.js'
 import { sha256 } from '../../../../runner/expression/helpers/text.js'
+import { expectProblem, readReport } from '../../../real/driver/report.js'
 import { startMirror } from '../../../support/mirror.js'
 import { runInFolder, temporaryFolder } from '../../../support/playbook.js'
 
@@ -40,9 +41,11 @@ const k3sFiles = {
 it('refuses a damaged file of k3s, and then downloads only what is missing or damaged', async () => {
   const { root, mirror, download } = await setUp(k3sFiles)
   const vars = { k3s_version: release, k3s_mirror: mirror.url }
-  const run = () => download(vars, '-e', 'architectures=amd64,arm64')
+  const run = (...args: string[]) => download(vars, '-e', 'architectures=amd64,arm64', ...args)
   mirror.damaged.add(`${release}/${arm}`)
-  expect(await run()).toEqual({ code: 2, text: expect.stringContaining('checksum mismatch') })
+  const refused = await run('--output=jsonl')
+  expect(refused.code).toBe(2)
+  expectProblem(readReport(refused.text).problems, ['download', arm, 'checksum'])
   expect(readdirSync(`${root}/${release}`)).toEqual([
     'k3s',
     `${amd}.zst`,
