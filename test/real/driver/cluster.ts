@@ -8,8 +8,8 @@ import { k3sHosts } from '../../lab/k3s/hosts.js'
 import type { Lab } from '../../lab/lab.js'
 import { waitFor } from '../../lab/run.js'
 import { type Group, placeHosts, readCluster } from './inventory.js'
-import { type Build, logRun, type Outcome, oneLine, runTsplay, testedBuild } from './program.js'
-import { expectProblem, type Refusal, type Report, readReport } from './report.js'
+import { type Build, logRun, type Outcome, oneLine, runFailing, runTsplay, testedBuild } from './program.js'
+import { type Refusal, type Report, readReport } from './report.js'
 
 export const isKubeadm = ({ vars }: Pick<Cluster, 'vars'>): boolean => vars.distribution === 'kubeadm'
 
@@ -132,6 +132,11 @@ export class Cluster {
     return runTsplay(words, { program: build.program, cwd, logDir: this.dir, exitCodes })
   }
 
+  /** Runs tsplay with exactly these arguments, and asserts that it fails with this problem. */
+  runFailing(refusal: Refusal, words: readonly string[], cwd = this.dir): Promise<Report> {
+    return runFailing(refusal, words, { program: this.build.program, cwd, logDir: this.dir })
+  }
+
   /** Runs a command next to the inventory, as a user does. */
   tsplay(words: readonly string[], options: RunOptions = {}): Promise<Outcome> {
     const output = words.some((word) => word.startsWith('--output')) ? [] : ['--output=plain']
@@ -154,14 +159,17 @@ export class Cluster {
 
   /** Runs a playbook, asserts failure and returns the output as a single line. */
   async expectFailure(playbook: string, ...words: string[]): Promise<string> {
-    return oneLine((await this.fail(playbook, words)).output)
+    const { output } = await this.run(this.argumentsOf(playbook, words), {
+      cwd: this.build.root,
+      exitCodes: [2],
+    })
+    return oneLine(output)
   }
 
   /** Asserts that a playbook fails with this problem. A pattern is for a failure without a code. */
   async failsWith(refusal: Refusal | RegExp, playbook: string, ...words: string[]): Promise<void> {
     if (refusal instanceof RegExp) return assert.match(await this.expectFailure(playbook, ...words), refusal)
-    const { stdout } = await this.fail(playbook, [...words, '--output=jsonl'])
-    expectProblem(readReport(stdout).problems, refusal)
+    await this.runFailing(refusal, this.argumentsOf(playbook, words), this.build.root)
   }
 
   /** Asserts that a playbook fails with this problem, and that it stops or starts no node. */
@@ -243,10 +251,6 @@ export class Cluster {
   private argumentsOf(playbook: string, words: readonly string[]): string[] {
     const target = words.includes('--yes') ? playbook : join(this.build.root, `playbooks/${playbook}.yaml`)
     return [target, '-i', this.inventory, '--output=plain', ...optionsOf(words)]
-  }
-
-  private fail(playbook: string, words: readonly string[]): Promise<Outcome> {
-    return this.run(this.argumentsOf(playbook, words), { cwd: this.build.root, exitCodes: [2] })
   }
 
   private stateChangeTimes(): Promise<string[]> {

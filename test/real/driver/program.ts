@@ -3,6 +3,7 @@ import { appendFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { run } from '../../lab/run.js'
 import { options } from './options.js'
+import { expectProblem, type Refusal, type Report, readReport } from './report.js'
 
 export interface Build {
   /** The directory that contains playbooks/ and inventories/. */
@@ -53,6 +54,18 @@ export async function runTsplay(words: readonly string[], call: Call): Promise<O
     `${words.join(' ')} ended with ${code}:\n${output.slice(-3000)}`,
   )
   return { code, stdout, output }
+}
+
+/** Runs tsplay, and asserts that it fails with this problem. */
+export async function runFailing(
+  refusal: Refusal,
+  words: readonly string[],
+  call: Omit<Call, 'exitCodes'>,
+): Promise<Report> {
+  const { stdout } = await runTsplay([...words, '--output=jsonl'], { ...call, exitCodes: [2] })
+  const report = readReport(stdout)
+  expectProblem(report.problems, refusal)
+  return report
 }
 
 export const oneLine = (text: string): string => text.replace(/\s+/g, ' ')

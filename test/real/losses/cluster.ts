@@ -8,6 +8,7 @@ import { eventually } from '../driver/eventually.js'
 import type { Build } from '../driver/program.js'
 import { removeNameServers } from '../k3s/services.js'
 import { readerPod } from '../shared/absent.js'
+import { busybox } from '../shared/canaries.js'
 import { directoryOf, volumeManifest } from '../shared/in-use.js'
 
 /** This agent has the volume, and survives every event. */
@@ -108,9 +109,7 @@ export class LossyCluster extends Cluster {
   }
 
   private async readInPod(): Promise<string> {
-    const image =
-      this.vars.cluster_verify_image ?? (await this.sh(keeper, "k3s ctr images ls -q | grep -m 1 'busybox:'"))
-    await this.kubectl(`apply -f - <<'END'\n${readerPod(String(image))}\nEND`)
+    await this.kubectl(`apply -f - <<'END'\n${readerPod(await busybox(this, keeper))}\nEND`)
     const text = await eventually(
       async () => (await this.kubectl('logs reader')) || assert.fail('no output yet'),
     )

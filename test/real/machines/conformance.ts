@@ -11,7 +11,7 @@ import { stateOf } from '../../lab/lab.js'
 import { isolateNetwork } from '../../lab/network.js'
 import type { Cluster } from '../driver/cluster.js'
 import { eventually } from '../driver/eventually.js'
-import { changesNothing, failsWith, installDocker, runWith, type Steps, singleHostArgs } from './hosts.js'
+import { changesNothing, installDocker, runWith, type Steps, singleHostArgs } from './hosts.js'
 
 const host = 'server-1'
 const image = 'localhost:5999/node-test:lab'
@@ -116,7 +116,7 @@ export const conformance = (k3s: string): Steps => ({
     const state = stateOf(lab.dir)
     await installDocker(cluster, host)
     await isolateNetwork(lab.dir, state)
-    await failsWith(cluster, ['unfit-host', 'crictl', 'kubelet'], command(cluster, {}))
+    await cluster.runFailing(['unfit-host', 'crictl', 'kubelet'], command(cluster, {}))
     const { folder, versions } = parseK3s(k3s)
     const work = cluster.pathOn(host, '/var/lib/lab')
     cpSync(join(folder!, versions[0]!, 'k3s'), join(work, 'k3s'), { dereference: true })
@@ -134,7 +134,7 @@ export const conformance = (k3s: string): Steps => ({
     assert.match(await play(cluster, 2, { conformance_focus: '[a' }), /must be a regular expression/)
     assert.match(await play(cluster, 2, { conformance_image: 'localhost:5999/none' }), /localhost:5999/)
     await cluster.sh(host, 'mkdir -p /var/lib/rancher/k3s/agent')
-    await failsWith(cluster, ['unfit-host', '/var/lib/rancher'], command(cluster, {}))
+    await cluster.runFailing(['unfit-host', '/var/lib/rancher'], command(cluster, {}))
     await cluster.sh(host, 'rm -r /var/lib/rancher')
     assert.equal(await hostState(cluster), before)
   },
@@ -157,7 +157,7 @@ export const conformance = (k3s: string): Steps => ({
 
   async fails(cluster) {
     const fails = (vars: object, name: string) =>
-      expectResults(cluster, () => failsWith(cluster, ['test-failed', name], command(cluster, vars)))
+      expectResults(cluster, () => cluster.runFailing(['test-failed', name], command(cluster, vars)))
     await fails({ conformance_focus: 'Failing' }, '1 of 2')
     await fails({ conformance_focus: 'None' }, 'skip')
     await fails({ conformance_focus: 'Slow', conformance_timeout: 15 }, 'conformance_timeout')

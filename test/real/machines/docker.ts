@@ -12,7 +12,7 @@ import { labFiles } from '../../lab/paths.js'
 import type { Cluster } from '../driver/cluster.js'
 import { eventually } from '../driver/eventually.js'
 import { removeNameServers } from '../k3s/services.js'
-import { changesNothing, failsWith, installDocker, runWith, type Steps, singleHostArgs } from './hosts.js'
+import { changesNothing, installDocker, runWith, type Steps, singleHostArgs } from './hosts.js'
 
 const host = 'server-1'
 
@@ -56,7 +56,7 @@ const command = (cluster: Cluster, vars: object) => [
 const play = (cluster: Cluster, code: number, vars: object, ...options: string[]) =>
   runWith(cluster, code, ...command(cluster, vars), ...options)
 const rejects = (cluster: Cluster, vars: object, ...names: string[]) =>
-  failsWith(cluster, ['wrong-option', ...names], command(cluster, vars))
+  cluster.runFailing(['wrong-option', ...names], command(cluster, vars))
 
 const kubectl = (cluster: Cluster, words: string) =>
   cluster.sh(host, `docker exec -i k3s-server-1 kubectl ${words}`)

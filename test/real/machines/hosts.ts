@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { labFiles } from '../../lab/paths.js'
 import type { Cluster } from '../driver/cluster.js'
 import { oneLine } from '../driver/program.js'
-import { expectProblem, type Refusal, readReport } from '../driver/report.js'
+import { readReport } from '../driver/report.js'
 import type { Scenario } from '../driver/scenario.js'
 
 export type Steps = Scenario<Cluster>['steps']
@@ -25,12 +25,6 @@ export function singleHostArgs(cluster: Cluster, host: string): string[] {
 /** Runs tsplay, asserts the exit code and returns the output as a single line. */
 export const runWith = async (cluster: Cluster, exitCode: number, ...words: string[]): Promise<string> =>
   oneLine((await cluster.run(words, { exitCodes: [exitCode] })).output)
-
-/** Asserts that tsplay fails with this problem. */
-export async function failsWith(cluster: Cluster, refusal: Refusal, words: readonly string[]): Promise<void> {
-  const { stdout } = await cluster.run([...words, '--output=jsonl'], { exitCodes: [2] })
-  expectProblem(readReport(stdout).problems, refusal)
-}
 
 /** Asserts that tsplay succeeds without a change. Returns its events as text. */
 export async function changesNothing(cluster: Cluster, words: readonly string[]): Promise<string> {

@@ -12,7 +12,8 @@ import type { Cluster } from '../driver/cluster.js'
 import { eventually } from '../driver/eventually.js'
 import { readCluster } from '../driver/inventory.js'
 import { removeNameServers } from '../k3s/services.js'
-import { changesNothing, failsWith, runWith, type Steps } from './hosts.js'
+import { busyboxOfK3s } from '../shared/canaries.js'
+import { changesNothing, runWith, type Steps } from './hosts.js'
 import { applyMachines, sources, writeSettings } from './terraform.js'
 
 const [server, blue, green] = [['server-1'], ['agent-1', 'agent-2'], ['agent-3', 'agent-4']]
@@ -137,23 +138,21 @@ export const replacement: Steps = {
     await runWith(cluster, 0, ...sources, 'cluster.yaml')
     const image =
       readCluster(lab.inventoryPath).vars?.cluster_verify_image ??
-      (isKubeadm(cluster)
-        ? 'busybox:1.37.0'
-        : await cluster.sh('agent-1', "k3s ctr images ls -q | grep -m 1 'busybox:'"))
+      (isKubeadm(cluster) ? 'busybox:1.37.0' : await busyboxOfK3s(cluster, 'agent-1'))
     await kubectl(cluster, deployment(String(image)))
     await eventually(async () => assert.match(await kubectl(cluster, 'get deployment web'), /2\/2/))
     await eventually(async () => assert.equal(await requestDeployment(cluster), 'hello\n'))
-    await failsWith(cluster, ['pool', 'web', 'add 2'], command)
+    await cluster.runFailing(['pool', 'web', 'add 2'], command)
     await applyMachines(cluster, { server, blue, green })
   },
 
   /** Checks that check mode and an invalid --limit change nothing, and that no node is removed while a new host is down. */
   async guards(cluster) {
     assert.match(await runWith(cluster, 0, ...command, '--check'), /web afterwards: agent-3, agent-4/)
-    await failsWith(cluster, ['pool', '--limit', 'agent-3, agent-4'], [...command, '--limit', 'server,blue'])
+    await cluster.runFailing(['pool', '--limit', 'agent-3, agent-4'], [...command, '--limit', 'server,blue'])
     assert.deepEqual(await pool(cluster), ready(blue))
     await cluster.lab.cut('agent-4')
-    await failsWith(cluster, ['pool', 'not joined', 'agent-4'], command)
+    await cluster.runFailing(['pool', 'not joined', 'agent-4'], command)
     await cluster.lab.boot('agent-4')
     assert.deepEqual((await pool(cluster)).slice(0, 2), ready(blue))
   },

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect } from 'vitest'
-import { runTsplay } from '../driver/program.js'
-import { expectProblem, type Refusal, readReport } from '../driver/report.js'
+import { runFailing } from '../driver/program.js'
+import type { Refusal } from '../driver/report.js'
 import { charts } from './charts.js'
 import { awaitGate, endGate, gate } from './interruptions.js'
 import { manifests, patiently } from './manifests.js'
@@ -10,10 +10,13 @@ import { documents, type Site } from './site.js'
 
 async function failsWith(site: Site, refusal: Refusal, vars: object): Promise<void> {
   const { program, dir, command } = site.place
-  const call = { program, cwd: dir, logDir: dir, exitCodes: [2], env: site.env }
   site.request(vars)
-  const { stdout } = await runTsplay([...command, '-i', site.inventory, '--output=jsonl'], call)
-  expectProblem(readReport(stdout).problems, refusal)
+  await runFailing(refusal, [...command, '-i', site.inventory], {
+    program,
+    cwd: dir,
+    logDir: dir,
+    env: site.env,
+  })
 }
 
 async function extraManifests(site: Site): Promise<void> {

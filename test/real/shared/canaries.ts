@@ -10,12 +10,15 @@ export const secret = 'must-survive'
 export const runsContainers = (cluster: Cluster): boolean =>
   isKubeadm(cluster) || stateOf(cluster.lab.dir).k3s !== undefined
 
+/** k3s may still import its images when the node is Ready. */
+export const busyboxOfK3s = (cluster: Cluster, host: string): Promise<string> =>
+  eventually(() => cluster.sh(host, "k3s ctr images ls -q | grep -m 1 'busybox:'"), 600_000)
+
 /** Returns the name of the busybox image of the nodes. */
 export async function busybox(cluster: Cluster, host = cluster.hosts.at(-1)!): Promise<string> {
   if (isKubeadm(cluster) || !runsContainers(cluster))
     return String(cluster.vars.cluster_verify_image ?? 'busybox:1.37.0')
-  // k3s may still import its images when the node is Ready.
-  return eventually(() => cluster.sh(host, "k3s ctr images ls -q | grep -m 1 'busybox:'"), 600_000)
+  return busyboxOfK3s(cluster, host)
 }
 
 /** Creates a Secret, and a Deployment that serves it over HTTP. With kubeadm, that has a PodDisruptionBudget. */

@@ -3,19 +3,13 @@ import { stateOf } from '../../lab/lab.js'
 import { filterTraffic } from '../../lab/network.js'
 import { type Cluster, isKubeadm } from '../driver/cluster.js'
 import { eventually } from '../driver/eventually.js'
-import { expectProblem, readReport } from '../driver/report.js'
 import { apply } from './apply.js'
 import { createCanaries } from './canaries.js'
 import { planIn } from './plan.js'
 
 /** Asserts that two applies fail with this problem, and that the second begins with a check. Returns its subject. */
 async function failsTwice(cluster: Cluster, code: string, ...options: string[]): Promise<string> {
-  const attempt = async () => {
-    const words = ['apply', '--yes', '--output=jsonl', ...options]
-    const report = readReport((await cluster.tsplay(words, { exitCodes: [2] })).stdout)
-    expectProblem(report.problems, code)
-    return report
-  }
+  const attempt = () => cluster.runFailing(code, ['apply', '--yes', ...options, '-i', 'inventory.yaml'])
   await attempt()
   const [first] = planIn(await attempt()).steps
   assert.equal(first?.action, 'check')
