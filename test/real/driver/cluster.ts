@@ -166,17 +166,23 @@ export class Cluster {
     return oneLine(output)
   }
 
-  /** Asserts that a playbook fails with this problem. A pattern is for a failure without a code. */
-  async failsWith(refusal: Refusal | RegExp, playbook: string, ...words: string[]): Promise<void> {
-    if (refusal instanceof RegExp) return assert.match(await this.expectFailure(playbook, ...words), refusal)
-    await this.runFailing(refusal, this.argumentsOf(playbook, words), this.build.root)
+  /** Asserts that a playbook fails with this problem, and returns the causes. A pattern is for a failure without a code. */
+  async failsWith(refusal: Refusal | RegExp, playbook: string, ...words: string[]): Promise<string> {
+    if (refusal instanceof RegExp) {
+      const output = await this.expectFailure(playbook, ...words)
+      assert.match(output, refusal)
+      return output
+    }
+    const { problems } = await this.runFailing(refusal, this.argumentsOf(playbook, words), this.build.root)
+    return problems.map(({ cause }) => cause).join('\n')
   }
 
-  /** Asserts that a playbook fails with this problem, and that it stops or starts no node. */
-  async refuses(refusal: Refusal | RegExp, playbook: string, ...words: string[]): Promise<void> {
+  /** As `failsWith`, and asserts that the playbook stops or starts no node. */
+  async refuses(refusal: Refusal | RegExp, playbook: string, ...words: string[]): Promise<string> {
     const before = await this.stateChangeTimes()
-    await this.failsWith(refusal, playbook, ...words)
+    const causes = await this.failsWith(refusal, playbook, ...words)
     assert.deepEqual(await this.stateChangeTimes(), before)
+    return causes
   }
 
   /** Starts a playbook, and kills both it and kubeadm as soon as a file on the host matches `content`. */

@@ -54,7 +54,7 @@ const faultsOf = (cluster: Cluster): Record<string, Fault> => ({
   },
   cgroups: {
     ...cgroupDriverMismatch(cluster),
-    reported: 'the kubelet on NODE uses the cgroup driver \\w+, but the runtime uses',
+    reported: 'the kubelet on NODE uses the cgroup driver',
   },
 })
 
@@ -64,12 +64,12 @@ export async function faults(cluster: Cluster): Promise<void> {
   for (const [check, { make, repair, reported }] of Object.entries(faultsOf(cluster))) {
     await cluster.sh(agent, make)
     try {
-      const reason = new RegExp(`^(?!.*on server-1).*${reported.replace('NODE', agent)}`)
-      await cluster.refuses(
-        reason,
+      const causes = await cluster.refuses(
+        ['test-failed', reported.replace('NODE', agent)],
         'verify',
         `{"cluster_verify_checks":["${check}"],"cluster_verify_timeout":30}`,
       )
+      assert.doesNotMatch(causes, /server-1/)
     } finally {
       await cluster.sh(agent, repair)
     }

@@ -26,8 +26,8 @@ export async function badFlags(cluster: Cluster): Promise<void> {
   for (const settings of badSettings(cluster)) {
     const former = Object.fromEntries(Object.keys(settings).map((name) => [name, cluster.vars[name]]))
     cluster.set(settings)
-    const failure = await cluster.expectFailure('cluster')
-    assert.match(failure, /unknown flag: --no-such-flag.*the node works again/)
+    const failure = await cluster.failsWith(['node-failed', 'unknown flag: --no-such-flag'], 'cluster')
+    assert.match(failure, /the node works again/)
     if (!isKubeadm(cluster)) assert.doesNotMatch(failure, /waited 300 s/)
     cluster.set(former)
     // A restarted kubelet reports its pods as not ready until it has probed them.
