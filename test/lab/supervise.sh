@@ -17,4 +17,6 @@ while :; do
   code=$?
   # systemd-nspawn exits with 133 when the host requests a reboot.
   [ "$code" -eq 133 ] || exit "$code"
+  # A machine loses its cgroups at a reboot. A kubelet would wait several seconds for the container of each stale one.
+  for dir in $cgroups; do find "$dir" -mindepth 1 -type d -delete; done
 done

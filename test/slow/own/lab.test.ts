@@ -1,8 +1,9 @@
 import { execFileSync } from 'node:child_process'
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, describe, expect, it, vi } from 'vitest'
+import { makeCgroups } from '../../lab/cgroups.js'
 import { type Lab, labDown, labUp, openLab, stateOf } from '../../lab/lab.js'
 import { ourLabDir } from '../../lab/ours.js'
 import { labNames } from '../../lab/paths.js'
@@ -97,12 +98,16 @@ describe('a systemd host', () => {
 })
 
 describe('the host life cycle', () => {
-  it('a reboot changes the boot ID and keeps the files', async () => {
+  it('a reboot changes the boot ID, keeps the files and drops the cgroups', async () => {
     const before = await bootIdOf('agent-1')
+    const { machine } = stateOf(lab.dir).hosts.find(({ name }) => name === 'agent-1')!
+    const cgroups = makeCgroups(machine).map((dir) => `${dir}/kubepods/stale`)
+    for (const dir of cgroups) mkdirSync(dir, { recursive: true })
     await lab.exec('agent-1', 'touch ~/kept; sudo systemctl reboot')
     const rebooted = async (): Promise<boolean> => ![before, ''].includes(await bootIdOf('agent-1'))
     expect(await waitFor(rebooted, 30_000, 200)).toBe(true)
     expect((await lab.exec('agent-1', 'ls ~')).stdout).toBe('kept\n')
+    expect(cgroups.filter(existsSync)).toEqual([])
   })
 
   it('a host stays down after poweroff until it is booted', async () => {
