@@ -57,13 +57,14 @@ export async function grow(cluster: Cluster): Promise<void> {
   assert.equal(await cluster.kubectl("get node agent-2 -o 'jsonpath={.status.capacity.pods}'"), '77')
 }
 
-/** Checks that upgrading a cluster installed from packages changes only the release. */
+/** Checks that upgrading a cluster installed from packages changes only the release, and the pause image of the node that tsplay has joined. */
 export async function upgradePackages(cluster: Cluster): Promise<void> {
   const [, release] = kubeadmReleases
   const before = await effectiveSettings(cluster)
   cluster.set({ kubeadm_version: release })
   for (const host of cluster.hosts) await importImages(cluster, host)
   await playWithPackages(cluster, 'upgrade')
-  assert.deepEqual(await effectiveSettings(cluster), before)
+  const joinedRuntime = before.at(-1)!.replace('pause:3.10"', 'pause:3.10.1"')
+  assert.deepEqual(await effectiveSettings(cluster), before.with(-1, joinedRuntime))
   assert.deepEqual(new Set(await cluster.onAll('kubelet --version')), new Set([`Kubernetes ${release}`]))
 }
