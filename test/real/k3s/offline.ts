@@ -16,7 +16,7 @@ export async function offline(cluster: ExampleCluster): Promise<void> {
   try {
     cluster.set({ airgap_dir: 'files', k3s_mirror: mirror.url })
     mirror.damaged.add(`${release}/k3s`)
-    await cluster.failsWith(['download', 'checksum'], 'download')
+    await cluster.failsWith(['download', 'checksum mismatch'], 'download')
     assert.ok(!existsSync(binary))
     mirror.damaged.clear()
     await cluster.play('download')

@@ -54,7 +54,7 @@ const faultsOf = (cluster: Cluster): Record<string, Fault> => ({
   },
   cgroups: {
     ...cgroupDriverMismatch(cluster),
-    reported: 'the kubelet on NODE uses the cgroup driver',
+    reported: 'the kubelet on NODE uses the cgroup driver \\w+, but the runtime uses',
   },
 })
 
@@ -65,10 +65,11 @@ export async function faults(cluster: Cluster): Promise<void> {
     await cluster.sh(agent, make)
     try {
       const causes = await cluster.refuses(
-        ['test-failed', reported.replace('NODE', agent)],
+        'test-failed',
         'verify',
         `{"cluster_verify_checks":["${check}"],"cluster_verify_timeout":30}`,
       )
+      assert.match(causes, new RegExp(reported.replace('NODE', agent)))
       assert.doesNotMatch(causes, /server-1/)
     } finally {
       await cluster.sh(agent, repair)

@@ -87,7 +87,12 @@ export async function reinstalled(cluster: Cluster): Promise<void> {
   cluster.setAgents(['agent-1', 'agent-2'])
   await cluster.play('scale')
   await createVolume(cluster, 'agent-2')
-  await cluster.refuses(['drain-failed', 'default/orders'], 'reboot', 'drain=true', '--limit=agent-2')
+  await cluster.refuses(
+    ['drain-failed', 'declare no controller', 'default/orders'],
+    'reboot',
+    'drain=true',
+    '--limit=agent-2',
+  )
   assert.equal(await readOrder(cluster), 'one')
 
   await cluster.lab.fresh('agent-2')

@@ -55,7 +55,12 @@ export async function expiringCertificate(cluster: Cluster): Promise<void> {
 export async function forcedReboot(cluster: Cluster): Promise<void> {
   await cluster.kubectl(`run bare --image=none --overrides='{"spec":{"nodeName":"agent-1"}}'`)
   await cluster.onAll('touch /run/same-boot')
-  await cluster.refuses(['drain-failed', 'default/bare'], 'reboot', '--node=agent-1', '--drain')
+  await cluster.refuses(
+    ['drain-failed', 'no controller', 'default/bare'],
+    'reboot',
+    '--node=agent-1',
+    '--drain',
+  )
   await cluster.play('reboot', '--node=agent-1', '--force-drain')
   assert.deepEqual(
     await cluster.onAll('find /run -maxdepth 1 -name same-boot'),

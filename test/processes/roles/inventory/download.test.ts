@@ -45,7 +45,7 @@ it('refuses a damaged file of k3s, and then downloads only what is missing or da
   mirror.damaged.add(`${release}/${arm}`)
   const refused = await run('--output=jsonl')
   expect(refused.code).toBe(2)
-  expectProblem(readReport(refused.text).problems, ['download', arm, 'checksum'])
+  expectProblem(readReport(refused.text).problems, ['download', arm, 'checksum mismatch'])
   expect(readdirSync(`${root}/${release}`)).toEqual([
     'k3s',
     `${amd}.zst`,
