@@ -44,10 +44,7 @@ const restore = (cluster: LossyCluster, snapshot: string, ...more: string[]): st
 async function expectRefusal({ cluster }: Site, refusal: Refusal, ...words: [string, ...string[]]) {
   const processes = () => cluster.onAll('systemctl show -P MainPID k3s k3s-agent')
   const before = await processes()
-  const { stdout } = await cluster.tsplay([...restore(cluster, ...words), '--output=jsonl'], {
-    exitCodes: [2],
-  })
-  expectProblem(readReport(stdout).problems, refusal)
+  await cluster.runFailing(refusal, [...restore(cluster, ...words), '-i', 'inventory.yaml'])
   assert.deepEqual(await processes(), before)
 }
 
