@@ -45,12 +45,18 @@ export async function interruptedCharts(site: Site): Promise<void> {
   const closed = once(child, 'close')
   let output = ''
   for (const stream of [child.stdout, child.stderr]) stream.on('data', (text) => (output += text))
-  await awaitGate(site, 'running').finally(() => child.kill('SIGINT'))
+  try {
+    await awaitGate(site, 'running')
+    // Without a terminal, `tsplay apply` names only a long wait.
+    await expect.poll(() => output, patiently).toContain('waiting for chart running')
+  } finally {
+    child.kill('SIGINT')
+  }
   await expect.poll(() => output, patiently).toContain('interrupted')
   await endGate(site, 'running')
   expect((await closed)[0], output).toBe(130)
   expect(output.replace(/\s+/g, ' ')).toMatch(
-    /waiting for chart running.*broken has failed.*next was not started.*not deleted: ConfigMap default\/spared/i,
+    /broken has failed.*next was not started.*not deleted: ConfigMap default\/spared/i,
   )
   await expect.poll(() => site.uids('cm/running cm/spared'), patiently).toHaveLength(2)
   expect([await site.helmRuns('broken'), await site.helmRuns('next')]).toEqual([1, 0])
