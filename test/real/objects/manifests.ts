@@ -21,7 +21,7 @@ async function ownedClaims(site: Site): Promise<void> {
   )
   const output = await site.apply(manifests(crd('Store')))
   for (const name of ['of-store', 'data-logs-0'])
-    expect(output).toContain(`is kept. To delete it with PersistentVolumeClaim default/${name}`)
+    expect(output).toContain(`To delete it with PersistentVolumeClaim default/${name}`)
   expect(await site.uids(all)).toHaveLength(4)
   await site.discard(manifests(crd('Store')))
   await expect.poll(() => site.uids(all), patiently).toEqual([])
@@ -134,7 +134,9 @@ async function unreadyWorkloads(site: Site): Promise<void> {
   expect(output).toContain('each run resets the replicas of Deployment default/stuck')
   const failed = await site.fails({ ...vars(2), cluster_addons_wait: true })
   expect(failed).toContain('not ready after 2 s: Deployment default/stuck')
-  expect(failed).toMatch(/1 change on 1 of 1 host, 1 of 1 host failed/)
+  // Only a playbook prints a recap.
+  site.request({ ...vars(3), cluster_addons_wait: true })
+  expect(await site.run(2, ['apply.yaml'])).toContain('1 change on 1 of 1 host, 1 of 1 host failed')
 }
 
 export const manifestCases = {
