@@ -121,7 +121,7 @@ export const topologies = {
   unfinished: {
     ...standardLayout(['server-1']),
     datastore: 'sqlite',
-    steps: ['blockedPods', 'missingReplica', 'tokenWithBrokenAgent', 'dns', 'upgrade', 'dnsKept'],
+    steps: ['blockedPods', 'missingReplica', 'dns', 'upgrade', 'dnsKept', 'tokenWithBrokenAgent'],
   },
   split: {
     groups: { keepers: threeServers, front: ['agent-1'], zone_a: ['agent-2'] },
