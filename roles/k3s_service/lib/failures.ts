@@ -19,6 +19,9 @@ const noAnswer: KnownFailure = {
     'no server is reachable at the address of the cluster: check that a server runs, and that no firewall blocks this host',
 }
 
+/** k3s logs this each second at the level info, and waits forever. */
+const missingCri = 'unknown service runtime[.]v1'
+
 /** Checked in order; the first match is reported. */
 const knownFailures = (): readonly KnownFailure[] => [
   damagedDatastore,
@@ -80,6 +83,11 @@ const knownFailures = (): readonly KnownFailure[] => [
     explanation: 'containerd stopped: see agent/containerd/containerd.log in the data directory of k3s',
   },
   {
+    pattern: missingCri,
+    explanation:
+      'containerd runs without its CRI plugin: check the setting snapshotter and the configuration of containerd, whose log has the cause. The containerd of k3s logs to agent/containerd/containerd.log in the data directory',
+  },
+  {
     pattern: 'flag provided but not defined|Incorrect Usage|unknown flag',
     explanation:
       'this k3s version does not support one of its arguments: check extra_server_args, extra_agent_args and the settings in config.yaml',
@@ -133,14 +141,12 @@ const patternFor = (transient: KnownFailure['transient']): string =>
 /** Extended regular expressions that match errors in the log. */
 export const logPatterns = {
   /**
-   * Matches the error levels of k3s, Kubernetes and etcd. Also matches two lower-level messages: the reason why an agent keeps
+   * Matches the error levels of k3s, Kubernetes and etcd. Also matches some lower-level messages: the reasons why a node keeps
    * waiting (info) and the name of a mismatched setting (warning).
    */
-  errors:
-    'level=(error|fatal|panic)|^[EF][0-9]{4} |"level":"(error|fatal|panic)"|server is not ready:|critical configuration mismatched|Incorrect Usage|Failed to execute|^(panic|fatal error):',
-  /** Permanent errors that an agent would retry forever. */
-  final:
-    '(Failed to validate connection to cluster|server is not ready:).*(Node password rejected|CA hash does not match|not authorized|Unauthorized|invalid token)',
+  errors: `level=(error|fatal|panic)|^[EF][0-9]{4} |"level":"(error|fatal|panic)"|server is not ready:|critical configuration mismatched|Incorrect Usage|Failed to execute|^(panic|fatal error):|${missingCri}`,
+  /** Permanent errors that k3s would retry forever. */
+  final: `(Failed to validate connection to cluster|server is not ready:).*(Node password rejected|CA hash does not match|not authorized|Unauthorized|invalid token)|${missingCri}`,
   /** Permanent errors that make k3s exit at every start. */
   lasting: patternFor(undefined),
   /** Transient errors that make k3s exit until another server is ready. */
@@ -168,6 +174,9 @@ function formatLogLine(line: string): string {
 /** Whether an error is a consequence of the shutdown rather than its cause. */
 const isConsequence = (line: string): boolean => /context canceled|server is stopping/.test(line)
 
+/** kube-proxy logs this advice as an error at each start. */
+const isAdvice = (line: string): boolean => line.includes('Kube-proxy configuration may be incomplete')
+
 const isFatal = (line: string): boolean => /level=fatal|"level":"fatal"|Shutdown request received/.test(line)
 
 /** Whether k3s has ended twice with a permanent error. A single one may be from the process before a restart. */
@@ -176,7 +185,7 @@ export const isCrashing = (lines: readonly string[]): boolean =>
 
 /** Diagnoses a k3s failure from its log lines, given oldest first. */
 export function explainFailure(lines: readonly string[]): Explanation {
-  const errors = lines.filter((line) => new RegExp(logPatterns.errors).test(line))
+  const errors = lines.filter((line) => new RegExp(logPatterns.errors).test(line) && !isAdvice(line))
   const findKnownFailure = (candidates: readonly string[]) =>
     knownFailures().find(({ pattern }) => candidates.some((line) => new RegExp(pattern).test(line)))
   // The fatal line names the cause; earlier errors may be unrelated, or caused by the shutdown.

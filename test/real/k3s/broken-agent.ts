@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { expectNodes, failingCommand, tsplayApply } from '../shared/apply.js'
+import { expectNodes, tsplayApply } from '../shared/apply.js'
 import type { ExampleCluster } from './example.js'
 
 /** Changes the token while the first agent cannot start. The other agent must still be able to. */
@@ -8,7 +8,7 @@ export async function tokenWithBrokenAgent(cluster: ExampleCluster): Promise<voi
   cluster.setAgents(['agent-1', 'agent-2'])
   await tsplayApply(cluster, '--yes')
   await cluster.sh('agent-1', `systemctl stop k3s-agent; echo 'snapshotter: none' >${file}`)
-  await failingCommand(cluster, 'token', '-e', 'k3s_start_timeout=60')
+  await cluster.runFailing(['node-failed', 'CRI plugin'], ['token', '--yes', '-i', 'inventory.yaml'])
   await cluster.sh('agent-2', 'timeout 120 systemctl restart k3s-agent')
   const token = (await cluster.sh('server-1', 'cat /var/lib/rancher/k3s/server/token')).split(':').at(-1)!
   assert.ok((await cluster.sh('agent-2', 'cat /etc/rancher/k3s/config.yaml')).includes(token))

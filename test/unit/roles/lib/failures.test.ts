@@ -4,12 +4,27 @@ import { explainFailure, isCrashing, logPatterns } from '../../../../roles/k3s_s
 const line = (level: string, message: string) =>
   `time="2026-12-18T03:40:47Z" level=${level} msg=${JSON.stringify(message)}`
 
+const waitForContainerd = (reason: string) =>
+  line('info', `Waiting for containerd startup: rpc error: code = ${reason}`)
+const missingCri = waitForContainerd('Unimplemented desc = unknown service runtime.v1.RuntimeService')
+
 it.each([
   [
     'a normal startup message is not a failure',
     line('info', 'Managed etcd cluster not yet initialized'),
     null,
   ],
+  [
+    'the advice of kube-proxy is not a failure',
+    'E0104 05:38:29.431833    6529 server.go:256] "Kube-proxy configuration may be incomplete or incorrect" err="nodePortAddresses is unset"',
+    null,
+  ],
+  [
+    'a starting containerd is not a failure',
+    waitForContainerd('Unavailable desc = connection refused'),
+    null,
+  ],
+  ['containerd without its CRI plugin', missingCri, /CRI plugin/],
   [
     'an unavailable etcd cluster',
     line('error', 'etcd cluster is unavailable'),
@@ -60,6 +75,12 @@ it('does not classify transient errors as final', () => {
   for (const transient of ['connect: connection refused', 'too many learner members in cluster'])
     expect(transient).not.toMatch(new RegExp(logPatterns.final))
   expect('etcdserver: too many learner members in cluster').toMatch(new RegExp(logPatterns.passing))
+})
+
+it('treats a missing CRI plugin as permanent, and a starting containerd as transient', () => {
+  const final = new RegExp(logPatterns.final)
+  expect(missingCri).toMatch(final)
+  expect(waitForContainerd('Unknown desc = server is not initialized yet')).not.toMatch(final)
 })
 
 it('distinguishes permanent k3s exits from those caused by load or by another server', () => {
