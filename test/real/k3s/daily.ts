@@ -6,6 +6,7 @@ import { busybox, runsContainers } from '../shared/canaries.js'
 import { readStatus } from '../shared/status.js'
 import type { ExampleCluster } from './example.js'
 import { leftovers } from './leftovers.js'
+import { pluginManifest } from './network-plugin.js'
 
 /** Checks that playbooks skip a spare host until its pool grows. The host then joins, with a label that is set through the API. */
 export async function pools(cluster: ExampleCluster): Promise<void> {
@@ -97,26 +98,6 @@ export async function limit(cluster: ExampleCluster): Promise<void> {
   await cluster.refuses(['limit', agent], 'remove-node', '--limit=server-1', `node=${agent}`)
 }
 
-/** A minimal network plugin: a DaemonSet that writes a CNI configuration. */
-const pluginManifest = (image: string) => `apiVersion: apps/v1
-kind: DaemonSet
-metadata: { name: plugin, namespace: kube-system }
-spec:
-  selector: { matchLabels: { app: plugin } }
-  template:
-    metadata: { labels: { app: plugin } }
-    spec:
-      hostNetwork: true
-      tolerations: [{ operator: Exists }]
-      volumes: [{ name: cni, hostPath: { path: /etc/cni/net.d, type: DirectoryOrCreate } }]
-      containers:
-        - name: main
-          image: ${image}
-          volumeMounts: [{ name: cni, mountPath: /cni }]
-          env: [{ name: CONFIG, value: '{"cniVersion":"1.0.0","name":"lab","plugins":[{"type":"bridge"}]}' }]
-          command: [sh, -c, 'echo "$CONFIG" >/cni/10-lab.conflist; sleep 86399']
-`
-
 /** Creates a cluster without flannel, and checks that a network plugin in `cluster_manifests` makes it Ready. Run after `reset`. */
 export async function plugin(cluster: ExampleCluster): Promise<void> {
   const faults = '/etc/tsplay-lab/k3s-faults.json'
@@ -131,7 +112,7 @@ export async function plugin(cluster: ExampleCluster): Promise<void> {
   writeFileSync(file, 'apiVersion: v1\nkind: ConfigMap\nmetadata: { name: no-plugin }\n')
   await cluster.refuses(['timeout', 'network not ready'], 'cluster', 'k3s_ready_timeout=1')
   if (!runsContainers(cluster)) return
-  writeFileSync(file, pluginManifest(await busybox(cluster)))
-  await cluster.play('cluster')
+  writeFileSync(file, await pluginManifest(cluster))
+  assert.match(await cluster.play('cluster'), /Pods on 2 nodes respond/)
   assert.doesNotMatch(await cluster.kubectl('get nodes'), /NotReady/)
 }
