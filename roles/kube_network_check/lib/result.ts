@@ -69,7 +69,7 @@ export function resultOf(
   return {
     problem:
       problems.length > 0
-        ? `${problems.join('. ')}. The next run checks again; cluster_network_check: false turns the check off`
+        ? `${problems.join('. ')}. To skip this check, set cluster_network_check: false`
         : null,
     lines: [
       ...(reached.size > 0

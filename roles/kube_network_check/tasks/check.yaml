@@ -20,7 +20,7 @@
         code: pod-network
         that: kube_network_result.problem === null
         fail_msg: <%= kube_network_result.problem ?? '' %>
-        remedies: [{ text: Then try again, repeat: true }]
+        remedies: [{ text: "Otherwise correct the cause, and try again", repeat: true }]
       run_once: true
       register: kube_network_verdict
 
