@@ -6,12 +6,16 @@ import { componentPlan, type Removal } from '../lib/components/plan.js'
 
 /** Returns the arguments of k3s_disabled_components for a server, or null if it disables nothing. */
 export const k3sDisabling = pure(
-  (present: Settings, next: Settings): { disable: string[]; controllers: string[] } | null => {
+  (
+    present: Settings,
+    next: Settings,
+  ): Record<'disable' | 'already_disabled' | 'controllers', string[]> | null => {
     const disable = disabledNames(next.disable)
     const controllers = disabledControllers(next).filter(
       (name) => !disabledControllers(present).includes(name),
     )
-    return disable.length + controllers.length > 0 ? { disable, controllers } : null
+    if (disable.length + controllers.length === 0) return null
+    return { disable, already_disabled: disabledNames(present.disable), controllers }
   },
 )
 

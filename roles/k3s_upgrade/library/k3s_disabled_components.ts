@@ -48,6 +48,10 @@ export const k3sDisabledComponents = defineModule({
   },
   args: z.strictObject({
     disable: z.array(text).default([]).describe('The names in the setting `disable`.'),
+    already_disabled: z
+      .array(text)
+      .default([])
+      .describe('The names in the present setting. They are left out if the API does not answer.'),
     controllers: z
       .array(text)
       .default([])
@@ -61,6 +65,8 @@ export const k3sDisabledComponents = defineModule({
     const components = new Set([...manifests.keys(), ...args.controllers])
     const client = { host, kubectl: kubectlLine(args.kubectl), timeout: args.timeout }
     const answers = components.size > 0 && (await runKubectl(client, ['get', '--raw', '/readyz'])).code === 0
+    // k3s writes its disabled manifests at each start, and deletes them once the API is up. A crashing server keeps them.
+    if (!answers) for (const name of args.already_disabled) components.delete(name)
     const removals: Removal[] = []
     for (const component of components)
       removals.push({

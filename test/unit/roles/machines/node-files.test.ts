@@ -13,6 +13,7 @@ import {
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { k3sDisabling } from '../../../../roles/k3s_upgrade/functions/components.js'
 import { shellNames } from '../../../lab/modules/shells.js'
 import { localController, runModule, shellNamed, shells } from '../../../support/cases.js'
 import { findModule } from '../../../support/library.js'
@@ -107,6 +108,15 @@ describe.each(shellNames)('under %s', (shell) => {
     const args = { disable: ['traefik', 'local-storage'], data_dir: dir, kubectl: 'false' }
     expect(await run('k3s_disabled_components', args)).toEqual({
       removals: [{ component: 'traefik', found: null }],
+    })
+  })
+
+  it('k3s_disabled_components ignores the manifests that a crashing server has left', async () => {
+    mkdirSync(at('server/manifests'), { recursive: true })
+    for (const name of ['traefik', 'coredns']) writeFileSync(at(`server/manifests/${name}.yaml`), '')
+    const args = k3sDisabling({ disable: ['traefik'] }, { disable: ['traefik', 'coredns'] })
+    expect(await run('k3s_disabled_components', { ...args, data_dir: dir, kubectl: 'false' })).toEqual({
+      removals: [{ component: 'coredns', found: null }],
     })
   })
 })
