@@ -227,16 +227,32 @@ describe('a node that is missing from the inventory', () => {
 })
 
 describe('replace.yaml', () => {
-  it('joins the new host before the old node leaves, and skips an old host that is down', async () => {
+  function replace(old: string): Promise<PlayResult> {
     const data = readInventory(lab)
     const { server, agent } = data.k3s_cluster.children
     agent.hosts['server-3'] = server.hosts['server-3']!
     server.hosts = { 'server-1': server.hosts['server-1']! }
-    const words = ['pool=agent', 'old=agent-1,agent-2', 'replicas=1'].flatMap((word) => ['-e', word])
-    const run = await play(writeInventory(lab, 'replaced', data), 'tsplay replace', '--yes', ...words)
+    const words = ['pool=agent', `old=${old}`, 'replicas=1'].flatMap((word) => ['-e', word])
+    return play(writeInventory(lab, 'replaced', data), 'tsplay replace', '--yes', ...words)
+  }
+
+  it('joins the new host before the old node leaves, and skips an old host that is down', async () => {
+    const run = await replace('agent-1,agent-2')
     expect(errorsOf(run)).toBe('')
     expect(await nodeStatuses()).toEqual(['server-1 Ready', 'server-3 Ready'])
     expect(run.output).toMatch(/2 of 2 nodes Ready: agent-1, server-3/)
     expect((await lab.exec('agent-1', 'ls -d /etc/rancher')).code).not.toBe(0)
+  })
+
+  it('replaces a node that is down, and updates the firewall', async () => {
+    await lab.cut('server-3')
+    await expect.poll(nodeStatuses, { timeout: 120_000, interval: 1000 }).toContain('server-3 NotReady')
+    expect(errorsOf(await replace('server-3,agent-2'))).toBe('')
+    expect(await nodeStatuses()).toEqual(['agent-1 Ready', 'server-1 Ready'])
+    const { stdout: rules } = await lab.exec('server-1', 'sudo ufw status')
+    expect(['agent-1', 'server-3'].map((host) => rules.includes(k3sHosts(lab).address(host)))).toEqual([
+      true,
+      false,
+    ])
   })
 })
