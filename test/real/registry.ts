@@ -124,7 +124,7 @@ export const registry = {
     'the rpm repository',
   ),
   'kubeadm-ubuntu': kubeadm(
-    'simulated Ubuntu 22.04 and 24.04: verify, a proxy with a private mirror, patch, the warning of a removed API, an upgrade and a reboot with CoreDNS that scales',
+    'simulated Ubuntu 22.04 and 24.04: verify, a proxy with a private mirror, patch, the warning of a removed API, nodes without systemd-resolved, an upgrade and a reboot with CoreDNS that scales',
     "Ubuntu's own packages; that warning with k3s",
   ),
   'kubeadm-adopted': kubeadm(

@@ -2,6 +2,7 @@ import { defineFacts } from 'tsplay'
 import { defaultEtcdDir } from '../lib/documents.js'
 import { foundNode } from '../lib/found.js'
 import { nodeFilesScript, readTexts } from '../lib/node-files.js'
+import { resolverScript } from '../lib/resolver.js'
 import { manifestConflicts, otherManifestsScript } from '../lib/static-pods.js'
 import type { KubeadmFacts } from '../lib/types.js'
 
@@ -22,6 +23,8 @@ if [ -e /etc/kubernetes/kubelet.conf ] || [ -r /etc/kubernetes/tsplay/state ]; t
   say kubeadm_manifests; ${otherManifestsScript}
   say kubeadm_policies; grep -so '"policyName":"[A-Za-z]*' /var/lib/kubelet/cpu_manager_state /var/lib/kubelet/memory_manager_state
 fi
+say kubeadm_resolver
+${resolverScript}
 say kubeadm_found
 kubeadm_data=$(sed -n 's/^etcd_dir //p' /etc/kubernetes/tsplay/state 2>/dev/null)
 [ ! -d "\${kubeadm_data:-${defaultEtcdDir}}/member" ] || echo data
@@ -68,6 +71,7 @@ fi`,
         all('kubeadm_policies').map((line) => /(\w+)_manager_state:.*"(\w*)$/.exec(line)!.slice(1)),
       ),
       has_serving_certificate: markers.includes('serving'),
+      resolver: first('kubeadm_resolver') as Required<KubeadmFacts>['resolver'],
       staged: all('kubeadm_staged'),
       missing: all('kubeadm_missing'),
       cni_files: all('kubeadm_cni').filter((name) => /\.(conf|conflist|json)$/.test(name)),

@@ -3,6 +3,7 @@ import { refusal } from 'tsplay/kit'
 import type { Settings, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { Variables } from '../interface.js'
 import { argumentList, etcdDirOf } from '../lib/documents.js'
+import { withResolver } from '../lib/resolver.js'
 import { runtimeOf, sockets } from '../lib/runtimes.js'
 import { wantedState } from '../lib/state.js'
 import type { HostFacts, NodeSettings } from '../lib/types.js'
@@ -10,6 +11,8 @@ import type { HostFacts, NodeSettings } from '../lib/types.js'
 export const kubeadmWantedState = pure(({ kubeadm_settings: settings }: { kubeadm_settings: NodeSettings }) =>
   wantedState(settings),
 )
+
+export const kubeadmWithResolver = pure(withResolver)
 
 export const kubeadmEtcdDir = pure(etcdDirOf)
 

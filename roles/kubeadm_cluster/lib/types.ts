@@ -61,6 +61,11 @@ export interface KubeadmFacts extends Installed {
   readonly policies?: Readonly<Partial<Record<Manager, string>>>
   /** Whether the cluster has signed a serving certificate for the kubelet. */
   readonly has_serving_certificate?: boolean
+  /**
+   * `resolved` if the host runs systemd-resolved. Otherwise `inherited` if kubeadm has given the kubelet the file of that
+   * service, `overridden` if the drop-in names /etc/resolv.conf, or null.
+   */
+  readonly resolver?: 'resolved' | 'inherited' | 'overridden' | null
   /** The files in /opt/tsplay-kubeadm, as RELEASE/NAME. */
   readonly staged: readonly string[]
   readonly missing: readonly string[]

@@ -31,7 +31,7 @@ import { secrets } from './secrets.js'
 import { abandoned, prepare, shards } from './shards.js'
 import * as sources from './sources.js'
 import { verifyInTerminal } from './transcript.js'
-import { ubuntu } from './ubuntu.js'
+import { resolvers, ubuntu } from './ubuntu.js'
 import * as unfinished from './unfinished.js'
 
 const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
@@ -39,6 +39,7 @@ const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
   wrongBackups,
   packets,
   ubuntu,
+  resolvers,
   verifyInTerminal,
   'api-down': apiDown,
   resetWithoutApi,
@@ -149,7 +150,7 @@ export const kubeadmScenarios = {
   'kubeadm-random': scenarioOf({ servers: 1, steps: 'create random' }),
   'kubeadm-ubuntu': scenarioOf({
     servers: 1,
-    steps: 'ubuntu again verify registry patch removedApi dns upgrade dnsKept',
+    steps: 'ubuntu again verify registry patch removedApi dns resolvers upgrade dnsKept',
   }),
   'kubeadm-access': scenarioOf({
     servers: 1,

@@ -55,7 +55,8 @@ kubeadm_settings:
   externalCa: <%= kubeadm_has_external_ca %>
   cluster: <%= kubeadm_cluster_document %>
   proxy: <%= kubeadm_proxy_config %>
-  kubelet: <%= kubeadm_kubelet_config %>
+  kubelet: >-
+    <%= kubeadmWithResolver({ kubelet: kubeadm_kubelet_config, kubeletArgs: kubeadm_kubelet_args, patches: kubeadm_patches }, facts.kubeadm) %>
   kubeletArgs: <%= kubeadm_kubelet_args %>
   patches: <%= kubeadmPatches(kubeadm_patches, kubeScalesDns(kubeadm_servers, hostvars)) %>
   files: <%= kubeadm_files %>
