@@ -24,7 +24,7 @@ export async function ubuntu(cluster: Cluster): Promise<void> {
 async function expectNameServer(cluster: Cluster, nodeName: string): Promise<void> {
   const spec = JSON.stringify({ spec: { nodeName, dnsPolicy: 'Default' } })
   await cluster.kubectl(
-    `run resolver --image=${await busybox(cluster)} --restart=Never --overrides='${spec}' -- cat /etc/resolv.conf`,
+    `run resolver --image=${await busybox(cluster)} --restart=Never --overrides='${spec}' --command -- cat /etc/resolv.conf`,
   )
   await eventually(async () => assert.match(await cluster.kubectl('logs resolver'), /^nameserver (?!127\.)/m))
   await cluster.kubectl('delete pod resolver')
