@@ -5,6 +5,7 @@
     kubeadm_server: <%= [...kubeadm_plan.upload, ...kubeadm_plan.upgrade][0] %>
     kubeadm_states: <%= [...kubeadm_plan.upload, ...kubeadm_plan.upgrade].map(host => hostvars[host].kubeadm_state) %>
   block:
+    # After an interrupted run, an API server that has just answered may still restart.
     - name: Read kube-proxy and CoreDNS
       command:
         argv: "<%= [...hostvars[kubeadm_api_host].kubeadm_kubectl_argv, 'get', ...kubeadm_addon_objects, ...kubeadm_addon_options] %>"
@@ -15,6 +16,9 @@
       delegate_to: <%= kubeadm_api_host %>
       check_mode: false
       changed_when: false
+      until: "!kubeadm_found_addons.failed"
+      retries: <%= Math.ceil(kubeadm_timeout / 10) %>
+      delay: 5
       register: kubeadm_found_addons
 
     - name: Compare the files of a server with the inventory

@@ -1,8 +1,10 @@
 import assert from 'node:assert/strict'
 import { readdirSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { combine } from '../../../runner/expression/helpers/data.js'
 import type { Cluster } from '../driver/cluster.js'
 import { eventually } from '../driver/eventually.js'
+import { readPlan } from '../shared/plan.js'
 import { readStatus } from '../shared/status.js'
 
 /** Leaves the only API server as a run with a misspelt flag does. */
@@ -49,4 +51,22 @@ export async function resetWithoutApi(cluster: Cluster): Promise<void> {
   assert.match(await cluster.play('certificates'), /server-1 +\/etc\/kubernetes/)
   await cluster.play('reset', 'confirm=yes')
   await cluster.onAll('test ! -e /etc/kubernetes/kubelet.conf')
+}
+
+/** Plans a change while the API server restarts after the survey, as it may after an interrupted upgrade. */
+export async function restartingApi(cluster: Cluster): Promise<void> {
+  const [server] = cluster.servers as [string]
+  const kubectl = '/usr/local/bin/kubectl'
+  await cluster.sh(
+    server,
+    `mv ${kubectl} ${kubectl}.real && install /dev/stdin ${kubectl} <<'END'
+#!/bin/sh
+case $* in *daemonset/kube-proxy*) ! mkdir /run/api-killed 2>/dev/null || pkill -9 -x kube-apiserver ;; esac
+exec ${kubectl}.real "$@"
+END`,
+  )
+  const proxy = combine(cluster.vars.kubeadm_proxy_config, { iptables: { syncPeriod: '41s' } })
+  const plan = await readPlan(cluster, 'cluster', JSON.stringify({ kubeadm_proxy_config: proxy }))
+  await cluster.sh(server, `mv ${kubectl}.real ${kubectl} && rmdir /run/api-killed`)
+  assert.match(JSON.stringify(plan.steps), /syncPeriod/)
 }

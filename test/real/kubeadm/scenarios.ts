@@ -14,7 +14,7 @@ import { earlierSteps } from '../shared/earlier.js'
 import { expectVoters, readStatus } from '../shared/status.js'
 import { sharedSteps } from '../shared/steps.js'
 import * as adoption from './adoption.js'
-import { apiDown, resetWithoutApi } from './api-down.js'
+import { apiDown, resetWithoutApi, restartingApi } from './api-down.js'
 import * as changes from './changes.js'
 import { again, check, create, plan, reset, scale, verify } from './daily.js'
 import * as effects from './effects.js'
@@ -43,6 +43,7 @@ const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
   verifyInTerminal,
   'api-down': apiDown,
   resetWithoutApi,
+  restartingApi,
   schedule,
   secrets,
   ...adoption,
@@ -111,7 +112,7 @@ const effectsScenario: Scenario<Cluster> = {
 export const kubeadmScenarios = {
   'kubeadm-daily': scenarioOf({
     servers: 1,
-    steps: 'check create again plan verifyInTerminal packets person wrongBackups scale reset',
+    steps: 'check create again plan verifyInTerminal packets person wrongBackups scale restartingApi reset',
   }),
   'kubeadm-shards': scenarioOf({ servers: 1, steps: 'prepare create shards reset' }),
   'kubeadm-single': scenarioOf({
