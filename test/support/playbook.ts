@@ -148,3 +148,9 @@ function messagesOf(result: HostTaskResult): string[] {
         `${result.host}: ${typeof item.result.msg === 'string' ? item.result.msg : JSON.stringify(item.result.msg)}`,
     )
 }
+
+/** The files of the fact subset `slow`, which outlasts the timeouts of tests. */
+export const slowFacts = {
+  'roles/slow/facts/slow.ts': `import { defineFacts } from 'tsplay'
+export const slow = defineFacts({ script: 'sleep 4', parse: () => 0 })`,
+}

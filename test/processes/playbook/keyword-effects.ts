@@ -1,4 +1,4 @@
-import type { PlaybookResult } from '../../support/playbook.js'
+import { type PlaybookResult, slowFacts } from '../../support/playbook.js'
 
 /** A test case for a keyword: a run whose outcome would differ if the engine ignored the keyword. */
 export interface Effect {
@@ -327,7 +327,8 @@ const playEffects: Readonly<Record<string, Effect>> = {
     ...expectMessages('h1: true'),
   },
   gather_timeout: {
-    playbook: play('  gather_facts: true\n  gather_timeout: 0.001\n  tasks: []\n'),
+    playbook: play('  gather_facts: true\n  gather_subset: [slow]\n  gather_timeout: 0.2\n  tasks: []\n'),
+    files: slowFacts,
     seen: exit,
     want: 2,
   },

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { play, temporaryFolder } from '../../../support/playbook.js'
+import { play, slowFacts, temporaryFolder } from '../../../support/playbook.js'
 
 /** h1 and h3 are local. h2 points to a closed port. */
 const inventory = `web:
@@ -216,22 +216,24 @@ describe('facts of another host', () => {
 })
 
 describe('timeout', () => {
-  it.each(['command: sleep 20', 'pause: { seconds: 20 }', 'setup:', 'shell: sleep 20; true'])(
-    'fails a task that takes too long: %s',
-    async (action) => {
-      const isQuick = action === 'setup:'
-      const ran = await play(
-        `- hosts: web
+  it.each([
+    'command: sleep 20',
+    'pause: { seconds: 20 }',
+    'setup: { gather_subset: [slow] }',
+    'shell: sleep 20; true',
+  ])('fails a task that takes too long: %s', async (action) => {
+    const ran = await play(
+      `- hosts: web
   gather_facts: false
   tasks:
     - ${action}
-      timeout: ${isQuick ? '0.001' : '<%= 0.2 %>'}
+      timeout: <%= 0.2 %>
 `,
-      )
-      expect(ran.stdout).toContain('timed out after')
-      expect(ran.stats.h1).toMatchObject({ failed: 1, unreachable: 0 })
-    },
-  )
+      { files: slowFacts },
+    )
+    expect(ran.stdout).toContain('timed out after')
+    expect(ran.stats.h1).toMatchObject({ failed: 1, unreachable: 0 })
+  })
 
   it('applies to the total time of all scripts of a task', async () => {
     const module = `import { defineModule, z } from 'tsplay'
@@ -260,8 +262,10 @@ export const twice = defineModule({
   })
 
   it('is set by gather_timeout for fact gathering', async () => {
-    const ran = await play('- hosts: web\n  gather_timeout: 0.001\n')
-    expect(ran.stdout).toContain('timed out after 0.001 s')
+    const ran = await play('- { hosts: web, gather_subset: [slow], gather_timeout: 0.2 }', {
+      files: slowFacts,
+    })
+    expect(ran.stdout).toContain('timed out after 0.2 s')
   })
 })
 
