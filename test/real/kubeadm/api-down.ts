@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path'
 import { combine } from '../../../runner/expression/helpers/data.js'
 import type { Cluster } from '../driver/cluster.js'
 import { eventually } from '../driver/eventually.js'
-import { readPlan } from '../shared/plan.js'
+import { readPlan, stepsIn } from '../shared/plan.js'
 import { readStatus } from '../shared/status.js'
 
 /** Leaves the only API server as a run with a misspelt flag does. */
@@ -68,5 +68,5 @@ END`,
   const proxy = combine(cluster.vars.kubeadm_proxy_config, { iptables: { syncPeriod: '41s' } })
   const plan = await readPlan(cluster, 'cluster', JSON.stringify({ kubeadm_proxy_config: proxy }))
   await cluster.sh(server, `mv ${kubectl}.real ${kubectl} && rmdir /run/api-killed`)
-  assert.match(JSON.stringify(plan.steps), /syncPeriod/)
+  assert.deepEqual(stepsIn(plan, 'configure'), [`configure ${server}`])
 }
