@@ -71,5 +71,6 @@ export const kubeadmDescription = pure(
       server: input.kubeadm_live_node_settings,
       recorded: JSON.parse(input.facts.kubeadm.state.fixed ?? 'null'),
       nftables: input.facts.firewall?.nftables === 'active',
+      hasOwnResolver: input.facts.kubeadm.resolver === 'overridden',
     }),
 )

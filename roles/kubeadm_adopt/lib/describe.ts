@@ -14,6 +14,8 @@ export interface DescribeRequest {
   /** The immutable settings from the server's recorded state; null if tsplay has not configured the server. */
   readonly recorded: Settings | null
   readonly nftables: boolean
+  /** Whether tsplay has set `resolvConf` on the server. */
+  readonly hasOwnResolver?: boolean
 }
 
 const defaults = {
@@ -115,8 +117,16 @@ function notesOf({ cluster, server, recorded, nftables }: DescribeRequest, relea
   ].filter((note) => typeof note === 'string' && note !== '') as string[]
 }
 
+/** tsplay chooses `resolvConf` for each host. In the inventory, it would also apply to hosts with systemd-resolved. */
+const withoutResolver = ({ kubelet, settings, ...rest }: NodeReading): NodeReading => ({
+  ...rest,
+  kubelet: omit(kubelet, ['resolvConf']),
+  settings: { ...settings, kubelet: omit(settings.kubelet, ['resolvConf']) },
+})
+
 /** Builds the value of `kube_description`. */
-export function describeCluster(request: DescribeRequest) {
+export function describeCluster(given: DescribeRequest) {
+  const request = given.hasOwnResolver ? { ...given, server: withoutResolver(given.server) } : given
   const { cluster, server, recorded } = request
   const { settings } = server
   const releases = [server.api_release ?? settings.release, ...cluster.nodes.map((node) => node.release)]

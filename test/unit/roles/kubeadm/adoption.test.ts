@@ -232,6 +232,24 @@ it('reads the release, port and etcd host directory of a server', () => {
   })
 })
 
+it.each([true, false])('describes resolvConf unless tsplay has set it: %s', (hasOwnResolver) => {
+  const running = (resolvConf: string) => ({ kubelet: { flags: {}, config: { resolvConf } } })
+  const [plain, resolved] = ['/etc/resolv.conf', '/run/systemd/resolve/resolv.conf']
+  const path = '/var/lib/kubelet/config.yaml'
+  const nodes = [
+    clusterNode('s1', running(plain)),
+    clusterNode('a1', running(plain)),
+    clusterNode('a2', running(resolved)),
+  ]
+  const description = describeCluster({
+    cluster: { ...cluster, nodes },
+    server: readForeignNode('s1', { [path]: `${filesOf('s1')[path]}\nresolvConf: ${plain}\n` }),
+    ...{ recorded: {}, nftables: false, hasOwnResolver },
+  })
+  const values = description.nodes.map(({ variables }) => Object(variables.kubeadm_kubelet_config).resolvConf)
+  expect(values).toEqual(hasOwnResolver ? [undefined, undefined, resolved] : [plain, plain, resolved])
+})
+
 it('describes a cluster with the settings of each kubelet and without secrets', () => {
   const running = (config: object, flags = {}) => ({
     kubelet: { flags, config: { cgroupDriver: 'systemd', maxPods: 150, port: 10250, ...config } },
