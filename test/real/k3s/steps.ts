@@ -38,6 +38,7 @@ export const steps: Readonly<Record<string, (cluster: ExampleCluster) => Promise
     randomOperations({
       cluster,
       selectNextRelease: () => cluster.selectRelease(cluster.releases[1]),
+      checkHealth: () => checkCanaries(cluster, cluster.topology.api),
       async recreate() {
         await cluster.freshHosts([...cluster.hosts, cluster.topology.spare])
         await create(cluster)
@@ -54,13 +55,12 @@ export const steps: Readonly<Record<string, (cluster: ExampleCluster) => Promise
   },
 }
 
+/** The steps that check the canaries themselves, or leave no whole cluster. */
+const withoutCanaries =
+  'authorities reset plugin applyServer earlierServer cutAgent withoutAgent random'.split(' ')
+
 /** Checks that the canary Secret and Deployment still work after a step. */
 export async function checkAfter(cluster: ExampleCluster, step: string): Promise<void> {
-  if (keepsDefaults(cluster.name)) return
-  if (
-    !['authorities', 'reset', 'plugin', 'applyServer', 'earlierServer', 'cutAgent', 'withoutAgent'].includes(
-      step,
-    )
-  )
-    await checkCanaries(cluster, cluster.topology.api)
+  if (keepsDefaults(cluster.name) || withoutCanaries.includes(step)) return
+  await checkCanaries(cluster, cluster.topology.api)
 }

@@ -13,6 +13,7 @@ import { readPlan } from '../shared/plan.js'
 import { randomOperations } from '../shared/random/random.js'
 import { readStatus } from '../shared/status.js'
 import { create } from './daily.js'
+import { checkHealth } from './health.js'
 
 const apiManifest = '/etc/kubernetes/manifests/kube-apiserver.yaml'
 
@@ -186,6 +187,7 @@ export async function random(cluster: Cluster): Promise<void> {
   await randomOperations({
     cluster,
     selectNextRelease: () => selectNextRelease(cluster),
+    checkHealth: () => checkHealth(cluster),
     async recreate() {
       for (const { name } of cluster.lab.hosts) await cluster.lab.fresh(name)
       await create(cluster)

@@ -1,17 +1,12 @@
-import assert from 'node:assert/strict'
 import { expect } from 'vitest'
 import { Cluster } from '../driver/cluster.js'
-import { eventually } from '../driver/eventually.js'
-import { readCluster } from '../driver/inventory.js'
 import { options } from '../driver/options.js'
 import type { Scenario } from '../driver/scenario.js'
 import { kubeadmLosses } from '../losses/scenario.js'
 import { packets } from '../network/packets.js'
 import { objectsScenario } from '../objects/scenario.js'
 import { offsiteScenario } from '../offsite/scenario.js'
-import { checkCanaries } from '../shared/canaries.js'
 import { earlierSteps } from '../shared/earlier.js'
-import { expectVoters, readStatus } from '../shared/status.js'
 import { sharedSteps } from '../shared/steps.js'
 import * as adoption from './adoption.js'
 import { apiDown, resetWithoutApi, restartingApi } from './api-down.js'
@@ -22,6 +17,7 @@ import * as etcdHosts from './etcd-hosts.js'
 import * as externalCa from './external-ca.js'
 import * as failures from './failures.js'
 import { wrongBackups } from './guards.js'
+import { checkHealth } from './health.js'
 import { patch } from './patch.js'
 import { plain } from './plain.js'
 import { PlannedCluster } from './plans.js'
@@ -63,23 +59,12 @@ interface Outline {
   readonly steps: string
 }
 
-/** The steps that leave the canaries as they are, or leave no whole cluster. */
+/** The steps that leave the canaries as they are, check them themselves, or leave no whole cluster. */
 const withoutCanaries =
-  'authorities person prepare shards check again plan verify verifyInTerminal packets wrongBackups backup reset etcdReset resetWithoutApi release cutAgent withoutAgent'.split(
+  'authorities person prepare shards check again plan verify verifyInTerminal packets wrongBackups backup reset etcdReset resetWithoutApi release cutAgent withoutAgent random'.split(
     ' ',
   )
 const ClusterOfRun = options.plans ? PlannedCluster : Cluster
-
-/** Checks the canaries, that the nodes are the hosts, and that all etcd members vote. */
-const checkHealth = (cluster: Cluster): Promise<void> =>
-  eventually(async () => {
-    await checkCanaries(cluster, cluster.servers.slice(0, 1))
-    assert.equal((await cluster.kubectl('get nodes -o name')).split('\n').length, cluster.hosts.length)
-    const { length } = Object.keys(readCluster(cluster.inventory).children!.etcd?.hosts ?? cluster.servers)
-    const isExternal = (cluster.vars.kubeadm_cluster_config as { etcd?: { external?: object } })?.etcd
-      ?.external
-    expectVoters(await readStatus(cluster, 'strict=true'), isExternal ? 0 : length)
-  })
 
 /** Each scenario starts on fresh hosts, with one agent. */
 const scenarioOf = ({ servers, spares = 1, steps: order }: Outline): Scenario<Cluster> => ({

@@ -8,6 +8,8 @@ export interface Subject {
   readonly cluster: Cluster
   /** Sets the next release in the inventory. */
   selectNextRelease(): unknown
+  /** Runs after each sequence, before the hosts get their first addresses back. That can break the cluster. */
+  checkHealth?(): Promise<void>
   /** Creates the cluster of the inventory again, on fresh hosts. */
   recreate(): Promise<void>
 }

@@ -78,6 +78,7 @@ function runner(subject: Subject, log: Settings['log']) {
       await runAll(commands)
       await runAll(['correct', 'repair'].map((line) => commandOf(line)))
       if (!isSettled(model)) await runAll([commandOf('apply')])
+      await subject.checkHealth?.()
       return model.steps
     } catch (cause) {
       const message = `${(cause as Error).message}\nTo run it again: TSPLAY_RANDOM_REPLAY='${lines.join(', ')}'`
