@@ -62,7 +62,7 @@ export const mix: Bench = {
       )
     compare(defaultRun, plainRun)
     if (peers.includes('pyinfra')) compare(defaultRun, peerTitle('pyinfra'))
-    if (baseline) compare(plainRun, baseline.name)
+    if (baseline) compare(defaultRun, baseline.name)
     return describe(
       contenders.filter(({ name }) => name !== baseline?.name),
       seconds,
@@ -79,12 +79,11 @@ async function contendersOn(bed: TestBed, { runs: rounds = 7, baseline }: Settin
   const args = ['-i', inventory, playbook]
   const pyinfraHosts = bed.write('hosts.py', renderPyinfraInventory(bed.hosts, bed.access))
   const deploy = bed.write('mix.py', renderDeploy(tasks))
-  const plain = [...args, '--output', 'plain']
   return [
     { name: defaultRun, rounds, run: () => runTsplay(args) },
-    { name: plainRun, rounds, run: () => runTsplay(plain) },
+    { name: plainRun, rounds, run: () => runTsplay([...args, '--output', 'plain']) },
     ...(baseline
-      ? [{ name: baseline.name, rounds, run: () => runTsplay(plain, { cwd: baseline.root }) }]
+      ? [{ name: baseline.name, rounds, run: () => runTsplay(args, { cwd: baseline.root }) }]
       : []),
     {
       name: 'tsplay --keep-connections',
