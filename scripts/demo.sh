@@ -33,7 +33,7 @@ hosts='three servers and two agents' kubectl='/usr/local/bin/k3s kubectl'
 case $k3s in
   stand-in)
     description='a stand-in for k3s, which needs no internet'
-    set -- --nodes 5
+    set -- --nodes 5 --k3s stand-in
     ;;
   kubeadm)
     description='real Kubernetes, installed with kubeadm'

@@ -16,7 +16,7 @@ import {
 import { labDir } from './paths.js'
 
 const USAGE = `usage: npm run lab -- COMMAND
-  up [--nodes N] [--servers N] [--busybox N] [--debian 11|12|13] [--k3s FOLDER|VERSION | --kubeadm] [--vm | --kvm]
+  up [--nodes N] [--servers N] [--busybox N] [--debian 11|12|13] [--k3s FOLDER|VERSION|stand-in | --kubeadm] [--vm | --kvm]
                         bring hosts up (default: 3 servers, 2 agents); running ones stay
                         --vm: the agents are emulated virtual machines; --kvm: they use KVM
   down                  take everything down; the image is kept

@@ -12,7 +12,7 @@ import { isLocked, withLock } from './lock.js'
 import { removeTree } from './mounts.js'
 import { networkDown, networkUp, refuseForeignBridge, reserveSubnet } from './network.js'
 import { labDir, labFiles } from './paths.js'
-import { counts, hostsToMake, type LabOptions } from './plan.js'
+import { counts, hostsToMake, type LabOptions, refuseOtherDistribution, standIn } from './plan.js'
 import { ensureRequirements, loadKernelModules } from './requirements.js'
 import { type CommandResult, run } from './run.js'
 import {
@@ -71,7 +71,7 @@ const locked = <T>(dir: string, work: () => Promise<T>): Promise<T> => {
 export const labUp = async (size: LabOptions = {}, log: Logger = silent, dir = labDir()): Promise<Lab> => {
   const { busybox } = counts(size)
   const wanted = size.k3s ?? process.env.TSPLAY_LAB_K3S
-  const k3s = wanted ? parseK3s(wanted) : undefined
+  const k3s = wanted && wanted !== standIn ? parseK3s(wanted) : undefined
   const debian = size.debian ?? (size.kubeadm ? 13 : debianOf())
   await ensureRequirements(log, size.vm !== undefined)
   await loadKernelModules()
@@ -79,6 +79,7 @@ export const labUp = async (size: LabOptions = {}, log: Logger = silent, dir = l
   return locked(dir, async () => {
     const before = readState(dir)
     refuseForeignBridge(dir, before)
+    refuseOtherDistribution(before, { ...size, k3s: wanted })
     const images = {
       systemd: await systemdImage(log, debian),
       busybox: busybox > 0 ? await busyboxImage() : '',

@@ -6,8 +6,8 @@ import { addressOf } from './subnet.js'
 
 /**
  * The lab's options. `nodes` is the number of servers and agents (default 5), of which `servers` are servers. `busybox` is the
- * number of additional busybox hosts. `k3s` selects a real k3s (default: TSPLAY_LAB_K3S): a directory of releases, or a version
- * for tsplay to download.
+ * number of additional busybox hosts. `k3s` selects the k3s (default: TSPLAY_LAB_K3S): a directory of releases, a version
+ * for tsplay to download, or `stand-in`.
  */
 export interface LabOptions {
   nodes?: number | undefined
@@ -23,6 +23,9 @@ export interface LabOptions {
   /** The kind of host that `vm` applies to, instead of agents. */
   vmKind?: HostRecord['kind']
 }
+
+/** The value of `k3s` that selects the stand-in. */
+export const standIn = 'stand-in'
 
 /** Images by kind of host. */
 export interface Images {
@@ -45,6 +48,19 @@ export const counts = (size: LabOptions): { server: number; agent: number; busyb
   if (servers > nodes) throw new LabError(`--servers ${servers} is more than --nodes ${nodes}`)
   if (nodes + busybox === 0) throw new LabError('a lab of no hosts: give --nodes or --busybox')
   return { server: servers, agent: nodes - servers, busybox }
+}
+
+type Distribution = 'kubeadm' | 'the real k3s' | 'the stand-in for k3s'
+
+/** Without a selection, the lab keeps its distribution. @throws LabError if the options select another one than the lab's. */
+export const refuseOtherDistribution = (state: LabState | undefined, { k3s, kubeadm }: LabOptions): void => {
+  if (!state?.kubeadm && !state?.k3s) return
+  if (!kubeadm && !k3s) return
+  const current: Distribution = state.kubeadm ? 'kubeadm' : 'the real k3s'
+  const wantedK3s: Distribution = k3s === standIn ? 'the stand-in for k3s' : 'the real k3s'
+  const wanted = kubeadm ? 'kubeadm' : wantedK3s
+  if (wanted !== current)
+    throw new LabError(`this lab runs ${current}, not ${wanted}: run \`npm run lab -- down\` first`)
 }
 
 const HOST_NAMES = { server: 'server', agent: 'agent', busybox: 'box' } as const

@@ -5,7 +5,7 @@ import { afterEach, describe, expect, it, vi } from 'vitest'
 import { parse } from 'yaml'
 import { renderInventory } from '../../lab/inventory.js'
 import { labDir, labNames } from '../../lab/paths.js'
-import { counts, hostsToMake } from '../../lab/plan.js'
+import { counts, hostsToMake, refuseOtherDistribution } from '../../lab/plan.js'
 import type { LabState } from '../../lab/state.js'
 
 const EMPTY: LabState = {
@@ -143,5 +143,30 @@ describe('renderInventory', () => {
     expect(inventory.k3s_cluster.children.agent.hosts).toEqual({})
     expect(inventory.busybox.hosts).toEqual({ 'box-1': { ansible_host: '10.213.7.201' } })
     expect(inventory.busybox.vars.ansible_user).toBe('root')
+  })
+})
+
+describe('refuseOtherDistribution', () => {
+  const labs = {
+    kubeadm: { ...EMPTY, kubeadm: {} },
+    k3s: { ...EMPTY, k3s: { versions: ['v1.34.1+k3s1'] } },
+  }
+
+  it.each([
+    ['kubeadm', { k3s: '/srv/k3s' }],
+    ['kubeadm', { k3s: 'stand-in' }],
+    ['k3s', { kubeadm: true }],
+    ['k3s', { k3s: 'stand-in' }],
+  ] as const)('refuses a lab of %s with %j', (name, options) => {
+    expect(() => refuseOtherDistribution(labs[name], options)).toThrow('npm run lab -- down')
+  })
+
+  it.each([
+    ['kubeadm', {}],
+    ['kubeadm', { kubeadm: true, k3s: '/srv/k3s' }],
+    ['k3s', { k3s: '' }],
+    ['k3s', { k3s: 'v1.34.2+k3s1' }],
+  ] as const)('accepts a lab of %s with %j', (name, options) => {
+    expect(() => refuseOtherDistribution(labs[name], options)).not.toThrow()
   })
 })
