@@ -100,14 +100,11 @@ export const labUp = async (size: LabOptions = {}, log: Logger = silent, dir = l
 const kubeadmPrograms = async (log: Logger): Promise<LabState['kubeadm']> =>
   (await kubeadmSource()) === 'download' ? {} : { folder: await kubeadmFolder(kubeadmReleases[0], log) }
 
-/** @throws LabError if an existing host was not set up for a real kubelet */
 const withKubernetes = (
   dir: string,
   state: LabState,
   kubernetesSettings: Pick<LabState, 'k3s' | 'kubeadm'>,
 ): LabState => {
-  if (state.hosts.some(({ kind, kubelet, vm }) => kind !== 'busybox' && !kubelet && !vm))
-    throw new LabError('the hosts of this lab were made for stand-ins of k3s: `npm run lab -- down` first')
   const changed = { ...state, ...kubernetesSettings }
   writeState(dir, changed)
   return changed

@@ -50,16 +50,15 @@ export const counts = (size: LabOptions): { server: number; agent: number; busyb
   return { server: servers, agent: nodes - servers, busybox }
 }
 
-type Distribution = 'kubeadm' | 'the real k3s' | 'the stand-in for k3s'
-
 /** Without a selection, the lab keeps its distribution. @throws LabError if the options select another one than the lab's. */
 export const refuseOtherDistribution = (state: LabState | undefined, { k3s, kubeadm }: LabOptions): void => {
-  if (!state?.kubeadm && !state?.k3s) return
-  if (!kubeadm && !k3s) return
-  const current: Distribution = state.kubeadm ? 'kubeadm' : 'the real k3s'
-  const wantedK3s: Distribution = k3s === standIn ? 'the stand-in for k3s' : 'the real k3s'
-  const wanted = kubeadm ? 'kubeadm' : wantedK3s
-  if (wanted !== current)
+  if (!state || (!kubeadm && !k3s)) return
+  const wanted = kubeadm ? 'kubeadm' : k3s === standIn ? 'the stand-in for k3s' : 'the real k3s'
+  const hasStandInHost = state.hosts.some(({ kind, kubelet, vm }) => kind !== 'busybox' && !kubelet && !vm)
+  if (hasStandInHost && wanted !== 'the stand-in for k3s')
+    throw new LabError('the hosts of this lab were made for stand-ins of k3s: `npm run lab -- down` first')
+  const current = state.kubeadm ? 'kubeadm' : state.k3s && 'the real k3s'
+  if (current && current !== wanted)
     throw new LabError(`this lab runs ${current}, not ${wanted}: run \`npm run lab -- down\` first`)
 }
 

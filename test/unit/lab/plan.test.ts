@@ -148,11 +148,14 @@ describe('renderInventory', () => {
 
 describe('refuseOtherDistribution', () => {
   const labs = {
+    'stand-ins': withHosts({ nodes: 1 }),
     kubeadm: { ...EMPTY, kubeadm: {} },
     k3s: { ...EMPTY, k3s: { versions: ['v1.34.1+k3s1'] } },
   }
 
   it.each([
+    ['stand-ins', { k3s: '/srv/k3s' }],
+    ['stand-ins', { kubeadm: true }],
     ['kubeadm', { k3s: '/srv/k3s' }],
     ['kubeadm', { k3s: 'stand-in' }],
     ['k3s', { kubeadm: true }],
@@ -162,6 +165,8 @@ describe('refuseOtherDistribution', () => {
   })
 
   it.each([
+    ['stand-ins', {}],
+    ['stand-ins', { k3s: 'stand-in' }],
     ['kubeadm', {}],
     ['kubeadm', { kubeadm: true, k3s: '/srv/k3s' }],
     ['k3s', { k3s: '' }],
