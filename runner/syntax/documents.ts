@@ -42,15 +42,7 @@ function lenientLexer(): Lexer {
 export const maxNodes = 1_000_000
 
 /** The parser uses up to 110 bytes of memory for each token. */
-export const maxTokens = 15_000_000
-
-/** Whether a text has more tokens than YAML may have. It counts only in a long text: a character makes at most three. */
-export function exceedsTokenLimit(text: string): boolean {
-  if (text.length * 3 <= maxTokens) return false
-  let count = 0
-  for (const _ of lenientLexer().lex(text)) if (++count > maxTokens) return true
-  return false
-}
+const maxTokens = 15_000_000
 
 /** The maximum number of errors kept per document. One stray bracket can cause an error on everything after it. */
 const maxErrors = 1000

@@ -13,7 +13,7 @@ type PackedEntry = readonly [start: number, end: number, value: Packed, key?: st
 
 export const digestOfText = (text: string): string => createHash('sha256').update(text).digest('base64')
 
-export const isShippedFile = ({ path }: SourceFile): boolean =>
+const isShippedFile = ({ path }: SourceFile): boolean =>
   path.startsWith(`${shippedYaml.root}roles/`) || path.startsWith(`${shippedYaml.root}playbooks/`)
 
 /** Returns the nodes of a shipped file as the build has parsed them, unless the file was edited since then. */

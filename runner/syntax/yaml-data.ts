@@ -1,7 +1,9 @@
 import { type Alias, isAlias, isMap, isScalar, type ParsedNode, type Scalar, type YAMLMap } from 'yaml'
 import { maxDepth } from '../json.js'
 import { maxNodes } from './documents.js'
-import type { ScalarResolver } from './simple-yaml.js'
+
+/** Returns the value of a scalar that is plain or has a tag, such as `tag:yaml.org,2002:int`. An error that it throws gets the scalar's place. */
+export type ScalarResolver = (text: string, tag: string | undefined, isKey: boolean) => unknown
 
 /** A scalar, with its offsets in the text. */
 export interface WrittenScalar {

@@ -1,18 +1,13 @@
 import type { ErrorCode, YAMLError } from 'yaml'
-import { maxLength } from '../json.js'
-import { exceedsTokenLimit, maxTokens, parseDocuments } from './documents.js'
+import { parseDocuments } from './documents.js'
 import { lineEndProblem } from './line-ends.js'
-import { parseSimpleYaml, type ScalarResolver } from './simple-yaml.js'
-import { dataOf, type Restrictions } from './yaml-data.js'
+import { dataOf, type Restrictions, type ScalarResolver } from './yaml-data.js'
 
 interface ParsedDocument {
   readonly value: unknown
-  /** Returns `NAME:LINE:COLUMN`. It may parse the text again, so call it only for an error. */
+  /** Returns `NAME:LINE:COLUMN`. */
   readonly place: () => string
 }
-
-/** The length from which the faster parser is tried. */
-const largeLength = 32_000
 
 /**
  * Parses the YAML documents of another program, which has its own rules for scalars. The last of two equal keys wins.
@@ -26,38 +21,6 @@ export function parseYamlStream(
 ): ParsedDocument[] {
   const lineEnds = lineEndProblem({ path: 'this text', text }, 'yaml')
   if (lineEnds) throw new Error(`${name}:1:1: ${lineEnds.message}; ${lineEnds.hint}`)
-  const isLarge = text.length >= largeLength && text.length <= maxLength
-  if (isLarge && exceedsTokenLimit(text))
-    throw new Error(`${name}:1:1: this is too long: YAML may have ${maxTokens} tokens`)
-  const parse = () => parseWithPlaces(name, text, resolve, restrictions)
-  const values = isLarge && !restrictions.problemOf ? parseSimpleYaml(text, resolve) : undefined
-  return values?.map((value, at) => ({ value, place: () => parse()[at]!.place() })) ?? parse()
-}
-
-/** Returns `NAME:LINE:COLUMN` for an offset in a text. */
-export function placeIn(name: string, text: string, offset: number): string {
-  const lines = text.slice(0, offset).split('\n')
-  return `${name}:${lines.length}:${lines.at(-1)!.length + 1}`
-}
-
-/** These replace the parser's messages that quote the text, or name no remedy. */
-const messages: Partial<Record<ErrorCode, string>> = {
-  BAD_DIRECTIVE: 'this directive is not valid: quote a key that begins with %',
-  BAD_DQ_ESCAPE: 'this is not a valid escape: write a value with a backslash in single quotes',
-  BAD_SCALAR_START: 'a value cannot begin with this character: quote it',
-  BLOCK_IN_FLOW: 'this cannot be inside brackets: quote the value',
-  MULTILINE_IMPLICIT_KEY: 'this is not a valid key: check the colon and the indentation, or quote the value',
-  RESOURCE_EXHAUSTION: 'nested too deeply to be read',
-  TAG_RESOLVE_FAILED: 'this tag is not valid: quote a value that begins with !',
-  UNEXPECTED_TOKEN: 'this text is unexpected: check the indentation and the brackets, or quote the value',
-}
-
-function parseWithPlaces(
-  name: string,
-  text: string,
-  resolve: ScalarResolver,
-  restrictions: Restrictions,
-): ParsedDocument[] {
   const refuse = (offset: number, message: string): never => {
     throw new Error(`${placeIn(name, text, offset)}: ${message}`)
   }
@@ -78,6 +41,24 @@ function parseWithPlaces(
       place: () => placeIn(name, text, contents?.range[0] ?? 0),
     }
   })
+}
+
+/** Returns `NAME:LINE:COLUMN` for an offset in a text. */
+export function placeIn(name: string, text: string, offset: number): string {
+  const lines = text.slice(0, offset).split('\n')
+  return `${name}:${lines.length}:${lines.at(-1)!.length + 1}`
+}
+
+/** These replace the parser's messages that quote the text, or name no remedy. */
+const messages: Partial<Record<ErrorCode, string>> = {
+  BAD_DIRECTIVE: 'this directive is not valid: quote a key that begins with %',
+  BAD_DQ_ESCAPE: 'this is not a valid escape: write a value with a backslash in single quotes',
+  BAD_SCALAR_START: 'a value cannot begin with this character: quote it',
+  BLOCK_IN_FLOW: 'this cannot be inside brackets: quote the value',
+  MULTILINE_IMPLICIT_KEY: 'this is not a valid key: check the colon and the indentation, or quote the value',
+  RESOURCE_EXHAUSTION: 'nested too deeply to be read',
+  TAG_RESOLVE_FAILED: 'this tag is not valid: quote a value that begins with !',
+  UNEXPECTED_TOKEN: 'this text is unexpected: check the indentation and the brackets, or quote the value',
 }
 
 /** Returns JSON for a program that reads it as YAML, which refuses or folds some characters unless they are escaped. */

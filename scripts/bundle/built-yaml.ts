@@ -1,7 +1,6 @@
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
-import { compiledExpressions } from '../../runner/expression/javascript/compile.js'
 import { diskFiles } from '../../runner/syntax/files.js'
 import { digestOfText, packYaml, unpackYaml } from '../../runner/syntax/packed-yaml.js'
 import { parseYaml } from '../../runner/syntax/yaml.js'
@@ -31,28 +30,17 @@ export function packFiles(paths: readonly string[]): [digest: string, packed: st
 }
 
 /**
- * Writes a table next to the bundle, where a run of other playbooks does not pay for it.
- * @returns source that defines `find`, which reads the table on its first call
+ * Generates the source that replaces runner/syntax/shipped-yaml.ts in the bundle. The table is next to the bundle, where a run of
+ * other playbooks does not pay for it.
  */
-function storeTable(out: string, name: string, entries: readonly (readonly [string, unknown])[]): string {
-  mkdirSync(out, { recursive: true })
-  writeFileSync(join(out, name), JSON.stringify(entries))
-  return `import { readFileSync } from 'node:fs'
-let table
-const find = (key) => (table ??= new Map(JSON.parse(readFileSync(__dirname + '/${name}', 'utf8')))).get(key)`
-}
-
-/** Generates the source that replaces runner/syntax/shipped-yaml.ts in the bundle. */
 export function builtYaml(root: string, out: string): string {
-  return `import { dirname } from 'node:path'
+  mkdirSync(out, { recursive: true })
+  writeFileSync(join(out, 'shipped-yaml.json'), JSON.stringify(packFiles(shippedYamlPaths(root))))
+  return `import { readFileSync } from 'node:fs'
+import { dirname } from 'node:path'
 import { shippedFolder } from '../library/shipped-folder.js'
 import { diskFiles } from './files.js'
-${storeTable(out, 'shipped-yaml.json', packFiles(shippedYamlPaths(root)))}
+let table
+const find = (key) => (table ??= new Map(JSON.parse(readFileSync(__dirname + '/shipped-yaml.json', 'utf8')))).get(key)
 export const shippedYaml = { root: dirname(shippedFolder('roles', diskFiles())) + '/', find }`
-}
-
-/** Generates the source that replaces runner/expression/javascript/shipped-expressions.ts. Load the shipped playbooks first. */
-export function builtExpressions(out: string): string {
-  return `${storeTable(out, 'shipped-expressions.json', compiledExpressions())}
-export const shippedExpressions = { find }`
 }

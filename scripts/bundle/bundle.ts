@@ -6,7 +6,7 @@ import { type BuildOptions, build, type Plugin } from 'esbuild'
 import { loadersSource } from '../../runner/library/compile.js'
 import { findShippedCode } from '../../runner/library/shipped-code.js'
 import { builtIncludes, summarizeIncludes } from './built-includes.js'
-import { builtExpressions, builtYaml } from './built-yaml.js'
+import { builtYaml } from './built-yaml.js'
 
 /**
  * Bundles the program into a single file, program.cjs, and generates its V8 code cache (see built-program.ts). Otherwise, reading
@@ -53,12 +53,11 @@ const withIncludes: Plugin = {
   },
 }
 
-/** Stores the parsed YAML of the shipped roles and playbooks, and the analysis of their expressions. */
+/** Stores the parsed YAML of the shipped roles and playbooks. */
 const withYaml: Plugin = {
   name: 'with-yaml',
   setup({ onLoad }) {
     onLoad({ filter: /\/runner\/syntax\/shipped-yaml\.ts$/ }, () => ({ contents: builtYaml(root, out) }))
-    onLoad({ filter: /\/javascript\/shipped-expressions\.ts$/ }, () => ({ contents: builtExpressions(out) }))
   },
 }
 

@@ -131,7 +131,6 @@ describe('architecture', () => {
   it.each([
     ['ssh2', /^transport\/ssh\//],
     ['yaml', /^syntax\//],
-    ['js-yaml', /^syntax\/simple-yaml\.ts$/],
     ['smol-toml', /^syntax\/toml\.ts$/],
     ['ejs', /^expression\/template\/tags\.ts$/],
     ['acorn', /^expression\//],

@@ -2,16 +2,14 @@ import { type Expression, parseExpressionAt } from 'acorn'
 import type { Report } from '../../errors.js'
 import type { Span } from '../../source.js'
 import { reportingMemo } from '../../syntax/memo.js'
-import { isShippedFile } from '../../syntax/packed-yaml.js'
 import type { Compiled, Scope } from '../compiled.js'
 import { seal } from '../data.js'
 import { helperNames } from '../helpers.js'
 import { type Locate, locator } from '../locate.js'
 import { cacheIfReadsHostvars } from '../variable-cache.js'
-import { type Analysis, analyse } from './analyse.js'
+import { analyse } from './analyse.js'
 import { allowedGlobals, forbiddenGlobalMessage, varsName } from './names.js'
 import { explainError, lazyCode, resolveName } from './run.js'
-import { type ExpressionNames, shippedExpressions } from './shipped-expressions.js'
 
 /**
  * Compiles a bare JavaScript expression, such as the value of `when:`. Errors are reported with their locations.
@@ -33,18 +31,14 @@ export function compileAt(text: string, span: Span, locate: Locate, report: Repo
   return fromCode(known, text, span, locate)
 }
 
-/** The analysis of a valid expression. */
-interface ExpressionInfo {
+/** The location-independent part of a compiled expression, shared by all expressions with the same text. */
+interface Code {
   /** The offset of the first use of each free name. */
   readonly starts: ReadonlyMap<string, number>
   /** Whether the whole expression is a single identifier. */
   readonly bare: boolean
   /** The free names, excluding JavaScript globals. */
   readonly params: readonly string[]
-}
-
-/** The location-independent part of a compiled expression, shared by all expressions with the same text. */
-interface Code extends ExpressionInfo {
   readonly names: ReadonlySet<string>
   readonly run: ReturnType<typeof lazyCode>
 }
@@ -52,15 +46,12 @@ interface Code extends ExpressionInfo {
 /** Cache of valid expressions by source text. Playbooks repeat the same few expressions many times. */
 const codeCache = new Map<string, Code>()
 
-/** Lists the valid expressions that this process has compiled. The build stores them. */
-export const compiledExpressions = (): (readonly [text: string, ExpressionNames])[] =>
-  [...codeCache].map(([text, { starts, bare }]) => [text, [[...starts], bare]])
-
 function readCode(text: string, span: Span, locate: Locate, report: Report): Code | undefined {
-  const read = shippedNames(text, span) ?? readNames(text, locate, report)
-  if (!read) return undefined
-  const { starts, bare } = read
-  const problems = [...read.findings]
+  const tree = parse(text, locate, report)
+  if (!tree) return undefined
+  const { free, findings } = analyse(tree)
+  const starts = new Map([...free].map(([name, { start }]) => [name, start]))
+  const problems = [...findings]
   for (const [name, start] of starts) {
     const message = name === 'include' ? 'include works in template files only' : forbiddenGlobalMessage(name)
     if (message) problems.push({ message, start, end: start + name.length })
@@ -71,29 +62,11 @@ function readCode(text: string, span: Span, locate: Locate, report: Report): Cod
   const params = paramsOf([...starts.keys()])
   return {
     starts,
-    bare,
+    bare: tree.type === 'Identifier',
     params,
     names: variableNames(params),
     run: lazyCode(`return (${text}\n)`, params, span.file.path),
   }
-}
-
-/** The analysis of an expression, including its errors. */
-interface NameAnalysis extends Pick<Code, 'starts' | 'bare'> {
-  readonly findings: Analysis['findings']
-}
-
-function shippedNames(text: string, { file }: Span): NameAnalysis | undefined {
-  const found = isShippedFile(file) ? shippedExpressions.find?.(text) : undefined
-  return found && { starts: new Map(found[0]), bare: found[1], findings: [] }
-}
-
-function readNames(text: string, locate: Locate, report: Report): NameAnalysis | undefined {
-  const tree = parse(text, locate, report)
-  if (!tree) return undefined
-  const { free, findings } = analyse(tree)
-  const starts = new Map([...free].map(([name, { start }]) => [name, start]))
-  return { starts, bare: tree.type === 'Identifier', findings }
 }
 
 function paramsOf(free: readonly string[]): string[] {

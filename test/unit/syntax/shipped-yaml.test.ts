@@ -1,10 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import type { Diagnostic } from '../../../runner/errors.js'
-import { compiledExpressions, compileExpression } from '../../../runner/expression/javascript/compile.js'
-import { shippedExpressions } from '../../../runner/expression/javascript/shipped-expressions.js'
 import { findShippedYaml } from '../../../runner/syntax/packed-yaml.js'
 import { shippedYaml } from '../../../runner/syntax/shipped-yaml.js'
 import { parseYaml, parseYamlData } from '../../../runner/syntax/yaml.js'
@@ -64,42 +62,5 @@ describe('the stored YAML', () => {
     expect(findShippedYaml({ path: `${folder}/playbooks/a.yaml`, text: 'a: 1\n' })).toBeDefined()
     expect(findShippedYaml({ path: `${folder}/playbooks/a.yaml`, text: 'a: 2\n' })).toBeUndefined()
     expect(findShippedYaml({ path: `${folder}/mine/playbooks/a.yaml`, text: 'a: 1\n' })).toBeUndefined()
-  })
-})
-
-describe('the stored expressions', () => {
-  afterEach(() => {
-    shippedExpressions.find = undefined
-  })
-
-  const variables: Record<string, unknown> = { a: 1, b: [2], c: 3 }
-  const scope = {
-    lookup: (name: string) => (name in variables ? { value: variables[name] } : undefined),
-    names: () => Object.keys(variables),
-  }
-
-  function compile(text: string, path = `${shippedYaml.root}playbooks/a.yaml`) {
-    const span = { file: { path, text }, start: 0, end: text.length }
-    const compiled = compileExpression(text, span, () => undefined)
-    const starts = [...(compiled?.names ?? [])].map((name) => [name, compiled!.place!(name)!.start])
-    return compiled && { starts, value: compiled.evaluate(scope) }
-  }
-
-  const storedFor = (text: string) => new Map(compiledExpressions()).get(text)
-
-  it.each(['a', '(a)', 'b.map((a) => a + Math.max(c, 1))', 'vars.d ?? a'])(
-    'change no result of %s',
-    (text) => {
-      const parsed = compile(text)
-      const find = vi.fn(() => JSON.parse(JSON.stringify(storedFor(text))))
-      shippedExpressions.find = find
-      // A space makes it a text that this process has not compiled yet.
-      expect([compile(`${text} `), compile(`${text}  `, '/mine/a.yaml')]).toEqual([parsed, parsed])
-      expect(find.mock.calls).toEqual([[`${text} `]])
-    },
-  )
-
-  it.each(['a = 1', 'process.pid', 'a +'])('leave out the invalid %s', (text) => {
-    expect([compile(text), storedFor(text)]).toEqual([undefined, undefined])
   })
 })
