@@ -60,7 +60,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v4
         with:
-          node-version: 20.12.0
+          node-version: 20.19.0
       - run: npm ci --ignore-scripts && npm run archive
 
   node:

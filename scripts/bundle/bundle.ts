@@ -11,7 +11,7 @@ import { builtYaml } from './built-yaml.js'
 /**
  * Bundles the program into a single file, program.cjs, and generates its V8 code cache (see built-program.ts). Otherwise, reading
  * and compiling hundreds of files would dominate the startup time. Native code stays external: esbuild, which is loaded only for
- * custom modules, and the optional parts of ssh2 that not every machine can build.
+ * custom modules, and the optional parts of ssh2 that not every machine can build. So does the large X.509 library.
  */
 
 /** Drops all zod locales except English. They are 360 KB that every start would have to parse. */
@@ -109,7 +109,7 @@ await build({
   // Reduces the size by a quarter. Names are kept and lines are short, so that stack traces stay useful.
   minifyWhitespace: true,
   lineLimit: 160,
-  external: ['esbuild', 'cpu-features'],
+  external: ['esbuild', 'cpu-features', '@peculiar/x509', 'reflect-metadata'],
   plugins: [englishOnly, ssh2NativeAddon, withoutHttp, withIncludes, withYaml, withRoleCode],
   // A script with a code cache can use require, but not import().
   supported: { 'dynamic-import': false },

@@ -139,6 +139,9 @@ describe('architecture', () => {
     ['esbuild', /^library\/compile\.ts$/],
     ['@renovatebot/pep440', /^expression\/pep440\.ts$/],
     ['ipaddr.js', /^expression\/helpers\/addresses\.ts$/],
+    ['tar', /^modules\/files\/archive\//],
+    ['aws4', /^library\/packages\.ts$/],
+    ['@peculiar/x509', /^library\/packages\.ts$/],
     ['diff', /^report\/format\.ts$/],
   ])('%s is imported only by its designated files', (name, place) => {
     const importers = modules.filter((module) =>

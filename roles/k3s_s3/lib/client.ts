@@ -1,8 +1,7 @@
-import { get as getHttp, type IncomingMessage } from 'node:http'
-import { get as getHttps } from 'node:https'
+import type { IncomingMessage } from 'node:http'
 import { text } from 'node:stream/consumers'
 import type { ApplyHost, ProbeHost } from 'tsplay'
-import { joinWords, outputText, shellScript } from 'tsplay/kit'
+import { httpGet, joinWords, outputText, shellScript } from 'tsplay/kit'
 import { BucketError, parseListing, refusedRequest, type StoredObject } from './answers.js'
 import { type Bucket, listingUrl } from './bucket.js'
 
@@ -77,13 +76,9 @@ function curlClient(prober: ProbeHost, bucket: Bucket, ca: string, seconds: numb
 
 function controllerClient({ verifies }: Bucket, ca: string, seconds: number): Client {
   const request = async <T>(url: string, consume: (body: IncomingMessage) => Promise<T>): Promise<T> => {
-    const get = url.startsWith('https:') ? getHttps : getHttp
-    const options = { agent: false, timeout: seconds * 1000, rejectUnauthorized: verifies, ...(ca && { ca }) }
+    const options = { seconds, redirects: 0, rejectUnauthorized: verifies, ...(ca && { ca }) }
     try {
-      const response = await new Promise<IncomingMessage>((resolve, reject) => {
-        const sent = get(url, options, resolve).on('error', reject)
-        sent.on('timeout', () => sent.destroy(new Error(`no answer in ${seconds} s`)))
-      })
+      const response = await httpGet(new URL(url), options)
       if (response.statusCode !== 200) throw refusedRequest(response.statusCode!, await text(response))
       return await consume(response)
     } catch (error) {

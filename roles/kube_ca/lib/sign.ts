@@ -1,13 +1,6 @@
-import {
-  createPublicKey,
-  generateKeyPairSync,
-  type KeyObject,
-  randomBytes,
-  sign,
-  X509Certificate,
-} from 'node:crypto'
+import { createPublicKey, generateKeyPairSync, type KeyObject, webcrypto, X509Certificate } from 'node:crypto'
 import { isIP } from 'node:net'
-import { contentOf, der, nameOf, type OidName, oid, partsOf, pemOf, tags, zero } from './der.js'
+import { loadX509 } from 'tsplay/kit'
 
 export interface Signer {
   readonly certificate: X509Certificate
@@ -28,105 +21,96 @@ const backdateMs = 300_000
 
 export const newKey = (): KeyObject => generateKeyPairSync('ec', { namedCurve: 'P-256' }).privateKey
 
-const sequence = (...parts: readonly Buffer[]) => der(tags.sequence, ...parts)
-const yes = der(tags.boolean, Buffer.from([0xff]))
-const extension = (name: OidName, value: Buffer, isCritical = false): Buffer =>
-  sequence(oid(name), ...(isCritical ? [yes] : []), der(tags.octets, value))
+const publicBytes = (key: KeyObject): Buffer => createPublicKey(key).export({ type: 'spki', format: 'der' })
 
-function timeOf(ms: number): Buffer {
-  const text = new Date(ms).toISOString().replace(/[-:T]|\.\d+/g, '')
-  return text < '2050' ? der(tags.utcTime, Buffer.from(text.slice(2))) : der(tags.time, Buffer.from(text))
+/** Converts a key for WebCrypto, with which the library signs. */
+async function signingWith(key: KeyObject) {
+  const signingAlgorithm =
+    key.asymmetricKeyType === 'rsa'
+      ? { name: 'RSASSA-PKCS1-v1_5', hash: 'SHA-256' }
+      : { name: 'ECDSA', hash: 'SHA-256', namedCurve: key.export({ format: 'jwk' }).crv! }
+  const { subtle } = webcrypto
+  const privateBytes = key.export({ type: 'pkcs8', format: 'der' })
+  const keys = {
+    privateKey: await subtle.importKey('pkcs8', privateBytes, signingAlgorithm, false, ['sign']),
+    publicKey: await subtle.importKey('spki', publicBytes(key), signingAlgorithm, true, ['verify']),
+  }
+  return { signingAlgorithm, keys }
 }
 
-function addressBytes(address: string): Buffer {
-  if (isIP(address) === 4) return Buffer.from(address.split('.').map(Number))
-  const halves = new URL(`http://[${address}]`).hostname.slice(1, -1).split('::')
-  const [head = '', tail = ''] = halves.map((half) =>
-    half.replace(/\w+:?/g, (group) => group.replace(':', '').padStart(4, '0')),
-  )
-  return Buffer.from(head + tail.padStart(32 - head.length, '0'), 'hex')
-}
-
-const altName = (host: string): Buffer =>
-  isIP(host)
-    ? der(tags.primitiveContext + 7, addressBytes(host))
-    : der(tags.primitiveContext + 2, Buffer.from(host))
-
-/** Returns the encoded subject of a CA, and the extension that names its key if it has an identifier. */
-function issuerOf({ raw }: X509Certificate): { name: Buffer; extensions: Buffer[] } {
-  const fields = partsOf(partsOf(raw)[0]!)
-  const own = partsOf(partsOf(fields.at(-1)!)[0]!).map(partsOf)
-  const identifier = own.find(([id]) => id!.equals(oid('subjectKey')))?.at(-1)
-  const reference = identifier && sequence(der(tags.primitiveContext, contentOf(contentOf(identifier))))
-  return { name: fields[5]!, extensions: reference ? [extension('authorityKey', reference)] : [] }
-}
-
-function build(
-  issuer: { name: Buffer; key: KeyObject },
-  subject: { name: Buffer; key: KeyObject },
-  extensions: readonly Buffer[],
-  [now, end]: readonly [number, number],
-): string {
-  const isRsa = issuer.key.asymmetricKeyType === 'rsa'
-  const algorithm = isRsa ? sequence(oid('rsaWithSha256'), der(tags.null)) : sequence(oid('ecdsaWithSha256'))
-  const body = sequence(
-    der(tags.context, der(tags.integer, Buffer.from([2]))),
-    der(tags.integer, Buffer.from([1]), randomBytes(15)),
-    algorithm,
-    issuer.name,
-    sequence(timeOf(now - backdateMs), timeOf(end)),
-    subject.name,
-    createPublicKey(subject.key).export({ type: 'spki', format: 'der' }),
-    der(tags.context + 3, sequence(...extensions)),
-  )
-  return pemOf(
-    'CERTIFICATE',
-    sequence(body, algorithm, der(tags.bits, zero, sign('sha256', body, issuer.key))),
-  )
+/** Returns the subject by which Kubernetes knows a user and the groups. In a plain string, the library would read escapes. */
+async function nameOf({ name, groups = [] }: Pick<Subject, 'name' | 'groups'>) {
+  const { Name } = await loadX509()
+  return new Name([
+    ...groups.map((group) => ({ O: [{ utf8String: group }] })),
+    { CN: [{ utf8String: name }] },
+  ])
 }
 
 /** Signs a certificate for a key, and returns it as PEM. It ends no later than its CA. */
-export function signCertificate(
+export async function signCertificate(
   ca: Signer,
   subject: Subject,
   key: KeyObject,
   now: number,
   lifetimeMs = yearMs,
-): string {
-  const issuer = issuerOf(ca.certificate)
-  const hosts = [...new Set(subject.hosts)]
-  const extensions = [
-    // digitalSignature, and for RSA keyEncipherment
-    extension(
-      'keyUsage',
-      der(tags.bits, Buffer.from(key.asymmetricKeyType === 'rsa' ? [5, 0xa0] : [7, 0x80])),
-      true,
-    ),
-    extension('extendedUsage', sequence(...subject.usages.map(oid))),
-    extension('constraints', sequence(), true),
-    ...issuer.extensions,
-    ...(hosts.length > 0 ? [extension('altNames', sequence(...hosts.map(altName)))] : []),
-  ]
-  const end = Math.min(now + lifetimeMs, Date.parse(ca.certificate.validTo))
-  return build(
-    { ...issuer, key: ca.key },
-    { name: nameOf(subject.name, subject.groups ?? []), key },
-    extensions,
-    [now, end],
+): Promise<string> {
+  const x509 = await loadX509()
+  const { digitalSignature, keyEncipherment } = x509.KeyUsageFlags
+  const issuer = new x509.X509Certificate(ca.certificate.raw)
+  const issuerKeyId = issuer.getExtension(x509.SubjectKeyIdentifierExtension)?.keyId
+  const hosts = [...new Set(subject.hosts)].map(
+    (value) => ({ type: isIP(value) ? 'ip' : 'dns', value }) as const,
   )
+  const { signingAlgorithm, keys } = await signingWith(ca.key)
+  const certificate = await x509.X509CertificateGenerator.create({
+    issuer: issuer.subjectName,
+    subject: await nameOf(subject),
+    notBefore: new Date(now - backdateMs),
+    notAfter: new Date(Math.min(now + lifetimeMs, issuer.notAfter.getTime())),
+    publicKey: publicBytes(key),
+    signingKey: keys.privateKey,
+    signingAlgorithm,
+    extensions: [
+      new x509.KeyUsagesExtension(
+        digitalSignature | (key.asymmetricKeyType === 'rsa' ? keyEncipherment : 0),
+        true,
+      ),
+      new x509.ExtendedKeyUsageExtension(
+        subject.usages.map((usage) => x509.ExtendedKeyUsage[`${usage}Auth`]),
+      ),
+      new x509.BasicConstraintsExtension(false, undefined, true),
+      ...(issuerKeyId ? [new x509.AuthorityKeyIdentifierExtension(issuerKeyId)] : []),
+      ...(hosts.length > 0 ? [new x509.SubjectAlternativeNameExtension(hosts)] : []),
+    ],
+  })
+  return `${certificate.toString('pem')}\n`
 }
 
 /** Creates a self-signed CA that is valid for ten years. */
-export function newAuthority(commonName: string, now: number): Signer {
-  const self = { name: nameOf(commonName, []), key: newKey() }
-  const extensions = [
-    // digitalSignature and keyCertSign
-    extension('keyUsage', der(tags.bits, Buffer.from([2, 0x84])), true),
-    extension('constraints', sequence(yes), true),
-    extension('subjectKey', der(tags.octets, randomBytes(20))),
-  ]
-  return {
-    certificate: new X509Certificate(build(self, self, extensions, [now, now + 10 * yearMs])),
-    key: self.key,
-  }
+export async function newAuthority(name: string, now: number): Promise<Signer> {
+  const x509 = await loadX509()
+  const key = newKey()
+  const certificate = await x509.X509CertificateGenerator.createSelfSigned({
+    ...(await signingWith(key)),
+    name: await nameOf({ name }),
+    notBefore: new Date(now - backdateMs),
+    notAfter: new Date(now + 10 * yearMs),
+    extensions: [
+      new x509.KeyUsagesExtension(x509.KeyUsageFlags.digitalSignature | x509.KeyUsageFlags.keyCertSign, true),
+      new x509.BasicConstraintsExtension(true, undefined, true),
+      await x509.SubjectKeyIdentifierExtension.create(publicBytes(key)),
+    ],
+  })
+  return { certificate: new X509Certificate(certificate.toString('pem')), key }
+}
+
+/** Returns a signing request (RFC 2986) as PEM. */
+export async function signingRequest(
+  subject: Pick<Subject, 'name' | 'groups'>,
+  key: KeyObject,
+): Promise<string> {
+  const { Pkcs10CertificateRequestGenerator: generator } = await loadX509()
+  const request = await generator.create({ ...(await signingWith(key)), name: await nameOf(subject) })
+  return `${request.toString('pem')}\n`
 }

@@ -1,5 +1,7 @@
 import { pure } from 'tsplay'
 import { optionText } from 'tsplay/kit'
+import { keyText } from 'tsplay/roles/kube_ca/lib/pem.js'
+import { newKey } from 'tsplay/roles/kube_ca/lib/sign.js'
 import { isNameOf, type Kubeconfig } from 'tsplay/roles/kube_kubeconfig/lib/kubeconfig.js'
 import {
   type ClusterObject,
@@ -11,7 +13,6 @@ import {
 } from '../lib/access.js'
 import { type Credentials, credentialsOf, expiryOf, isCurrent, isShortened } from '../lib/credentials.js'
 import type { UserRequest } from '../lib/request.js'
-import { newSigningRequest } from '../lib/signing-request.js'
 
 type Objects = readonly ClusterObject[]
 
@@ -35,7 +36,7 @@ export const k3sPersonPlan = (request: UserRequest, objects: Objects) => ({
   problems: missingObjects(request, objects),
 })
 
-/** Reuses the kubeconfig's credentials if they are current. Otherwise generates a key and a signing request. */
+/** Reuses the kubeconfig's credentials if they are current. Otherwise generates a key. */
 export function k3sPersonKey(request: UserRequest, objects: Objects, present: Kubeconfig, name: string) {
   const ca =
     findObject(objects, 'ConfigMap', 'extension-apiserver-authentication')?.data?.['client-ca-file'] ?? ''
@@ -43,20 +44,7 @@ export function k3sPersonKey(request: UserRequest, objects: Objects, present: Ku
     ?.filter((user) => isNameOf(user.name, name))
     .map(({ user }) => user as Credentials | undefined)
     .find((each) => isCurrent(each, request, ca, Date.now()))
-  if (entry) return { credentials: entry, key: null, object: null }
-  const { key, request: pem } = newSigningRequest(request.user, request.groups)
-  const object = {
-    apiVersion: 'certificates.k8s.io/v1',
-    kind: 'CertificateSigningRequest',
-    metadata: { generateName: `${request.id}-` },
-    spec: {
-      request: Buffer.from(pem).toString('base64'),
-      signerName: 'kubernetes.io/kube-apiserver-client',
-      expirationSeconds: request.seconds,
-      usages: ['digital signature', 'client auth'],
-    },
-  }
-  return { credentials: null, key, object }
+  return entry ? { credentials: entry, key: null } : { credentials: null, key: keyText(newKey()) }
 }
 
 export const k3sPersonCredentials = pure(credentialsOf)

@@ -24,7 +24,7 @@ export const kubePersonCertificate = defineControl({
   async run({ source, request: { user, groups, seconds }, key }, control) {
     const ca = signersOf(await readSource(source, '', control)).ca!
     const subject = { name: user, groups, usages: ['client' as const] }
-    const pem = signCertificate(
+    const pem = await signCertificate(
       ca,
       subject,
       createPrivateKey(key),

@@ -8,10 +8,10 @@
 - name: Report that a certificate would be requested
   debug: { msg: "<%= k3s_person.user %> would get a new certificate" }
   changed_when: true
-  when: k3s_person_key.object !== null && ansible_check_mode
+  when: k3s_person_key.key !== null && ansible_check_mode
 
 - name: Sign a certificate on the controller
-  when: k3s_person_key.object !== null && !ansible_check_mode && kube_signs_person
+  when: k3s_person_key.key !== null && !ansible_check_mode && kube_signs_person
   block:
     - include_role: { name: kube_ca, tasks_from: compare }
 
@@ -25,12 +25,17 @@
 
 # Only the request goes to the server. The key stays on the controller.
 - name: Get a certificate
-  when: k3s_person_key.object !== null && !ansible_check_mode && !kube_signs_person
+  when: k3s_person_key.key !== null && !ansible_check_mode && !kube_signs_person
   block:
+    - name: Build the request
+      kube_person_signing_request: { request: <%= k3s_person %>, key: <%= k3s_person_key.key %> }
+      no_log: true
+      register: kube_person_signing
+
     - name: Request a certificate
       command:
         argv: "<%= [...k3s_person_kubectl, 'create', '--validate=false', '--output=name', '--filename=-'] %>"
-        stdin: <%= toJson(k3s_person_key.object) %>
+        stdin: <%= toJson(kube_person_signing.object) %>
       register: k3s_person_requested
 
     - name: Approve the request

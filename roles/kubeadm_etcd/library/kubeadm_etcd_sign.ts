@@ -39,32 +39,29 @@ export const kubeadmEtcdSign = defineControl({
   async run({ hosts, addresses, source, stored, with_key: withKey }, control) {
     const now = Date.now()
     const own = source && signersOf(await readSource(source, '', control))['etcd/ca']
-    const ca = own ?? (stored ? storedCa(stored) : newAuthority('etcd-ca', now))
-    const pair = (path: string, subject: Subject, key = newKey()) =>
-      pairFiles(path, key, signCertificate(ca, subject, key, now))
+    const ca = own ?? (stored ? storedCa(stored) : await newAuthority('etcd-ca', now))
+    const pair = async (path: string, subject: Subject, key = newKey()) =>
+      pairFiles(path, key, await signCertificate(ca, subject, key, now))
     // The certificate of the CA comes last: a host that lacks it gets all files again.
-    const filesOf = (host: string, address?: string) =>
+    const filesOf = async (host: string, address?: string) =>
       address === undefined
         ? [
-            ...pair('/etc/kubernetes/pki/apiserver-etcd-client', {
+            ...(await pair('/etc/kubernetes/pki/apiserver-etcd-client', {
               name: 'kube-apiserver-etcd-client',
               usages: ['client'],
-            }),
+            })),
             publicFile('/etc/kubernetes/pki/etcd/ca.crt', ca.certificate.toString()),
           ]
         : [
-            ...pair('/etc/tsplay-etcd/pki/member', {
+            ...(await pair('/etc/tsplay-etcd/pki/member', {
               name: host,
               usages: ['server', 'client'],
               hosts: ['localhost', '127.0.0.1', address],
-            }),
+            })),
             ...(withKey ? [secretFile('/etc/tsplay-etcd/pki/ca.key', keyText(ca.key))] : []),
             publicFile('/etc/tsplay-etcd/pki/ca.crt', ca.certificate.toString()),
           ]
-    return {
-      fields: {
-        texts: Object.fromEntries(hosts.map((host) => [host, signedText(filesOf(host, addresses[host]))])),
-      },
-    }
+    const texts = hosts.map(async (host) => [host, signedText(await filesOf(host, addresses[host]))] as const)
+    return { fields: { texts: Object.fromEntries(await Promise.all(texts)) } }
   },
 })

@@ -61,17 +61,17 @@ function serverSubjects(node: NodeSettings): [file: string, ca: string, Subject]
 }
 
 /** Returns the files that kubeadm and the kubelet cannot make without the keys of the CAs. None has such a key. */
-export function signedFiles(
+export async function signedFiles(
   node: NodeSettings,
   cas: Readonly<Record<string, Signer>>,
   now: number,
-): HostFile[] {
+): Promise<HostFile[]> {
   const { cluster } = node
-  const issue = (ca: string, subject: Subject) => {
+  const issue = async (ca: string, subject: Subject) => {
     const key = keyOf(cluster.encryptionAlgorithm)
     return [
       key,
-      signCertificate(cas[ca]!, subject, key, now, lifetimeOf(cluster.certificateValidityPeriod)),
+      await signCertificate(cas[ca]!, subject, key, now, lifetimeOf(cluster.certificateValidityPeriod)),
     ] as const
   }
   const kubeconfig = (file: string, server: string, name: string, user: object): HostFile => {
@@ -84,15 +84,15 @@ export function signedFiles(
     }
     return secretFile(`/etc/kubernetes/${file}.conf`, yamlOf(config))
   }
-  const embedded = (file: string, server: string, subject: Subject): HostFile => {
-    const [key, certificate] = issue('ca', subject)
+  const embedded = async (file: string, server: string, subject: Subject): Promise<HostFile> => {
+    const [key, certificate] = await issue('ca', subject)
     const user = { 'client-certificate-data': base64(certificate), 'client-key-data': base64(keyText(key)) }
     return kubeconfig(file, server, subject.name, user)
   }
 
   const [endpoint, local] = [`https://${cluster.controlPlaneEndpoint}`, serverUrl(addressOf(node), node.port)]
   const kubelet = client(`system:node:${node.name}`, 'system:nodes')
-  const [key, certificate] = issue('ca', kubelet)
+  const [key, certificate] = await issue('ca', kubelet)
   const ofKubelet = [
     secretFile(kubeletPem, certificate + keyText(key)),
     kubeconfig('kubelet', endpoint, kubelet.name, {
@@ -101,19 +101,20 @@ export function signedFiles(
     }),
   ]
   if (!node.server) return ofKubelet
+  const pairs = serverSubjects(node).map(async ([file, ca, subject]) =>
+    pairFiles(`${pki}/${file}`, ...(await issue(ca, subject))),
+  )
   return [
     ...Object.entries(cas).map(([name, ca]) => publicFile(`${pki}/${name}.crt`, ca.certificate.toString())),
     ...(cluster.etcd?.external
       ? []
       : [publicFile(`${pki}/etcd/ca.external`, 'The key is on the controller.\n')]),
-    ...serverSubjects(node).flatMap(([file, ca, subject]) =>
-      pairFiles(`${pki}/${file}`, ...issue(ca, subject)),
-    ),
-    embedded('admin', endpoint, client('kubernetes-admin', 'kubeadm:cluster-admins')),
+    ...(await Promise.all(pairs)).flat(),
+    await embedded('admin', endpoint, client('kubernetes-admin', 'kubeadm:cluster-admins')),
     // Every phase of kubeadm init requires this file, on every server.
-    embedded('super-admin', endpoint, client('kubernetes-super-admin', 'system:masters')),
-    embedded('controller-manager', local, client('system:kube-controller-manager')),
-    embedded('scheduler', local, client('system:kube-scheduler')),
+    await embedded('super-admin', endpoint, client('kubernetes-super-admin', 'system:masters')),
+    await embedded('controller-manager', local, client('system:kube-controller-manager')),
+    await embedded('scheduler', local, client('system:kube-scheduler')),
     ...ofKubelet,
   ]
 }

@@ -24,7 +24,7 @@ export const kubeadmSign = defineControl({
   async run({ source, node, creates }, control) {
     const read = await readSource(source, '', control)
     const files = [
-      ...signedFiles(node, signersOf(read), Date.now()),
+      ...(await signedFiles(node, signersOf(read), Date.now())),
       ...(creates ? serviceKeyFiles(read.serviceKeys) : []),
     ]
     return { fields: { text: signedText(files) } }

@@ -1,4 +1,4 @@
-import { parseYamlStream } from 'tsplay/kit'
+import { parseYamlStream, versionCompare } from 'tsplay/kit'
 
 export const isExactVersion = (version = ''): boolean => /^v?\d+\.\d+\.\d+([-+][\w.+-]+)?$/.test(version)
 
@@ -18,10 +18,9 @@ const compare = (version: readonly number[], bound: readonly number[]): number =
 /** Whether a version precedes another. A prerelease precedes its release. */
 export function isEarlierVersion(version: string, other: string): boolean {
   if (!isExactVersion(version) || !isExactVersion(other)) return false
-  const order = compare(numbersOf(version), numbersOf(other))
-  const [own, others] = [version, other].map((each) => /^[^-+]*-([^+]*)/.exec(each)?.[1])
-  if (order !== 0 || own === undefined) return order < 0
-  return others === undefined || own.localeCompare(others, 'en', { numeric: true }) < 0
+  // Helm ignores the build. `versionCompare` refuses underscores.
+  const [own, others] = [version, other].map((each) => each.replace(/-?\+.*/, '').replaceAll('_', '-'))
+  return versionCompare(own, others) < 0
 }
 
 const term = /(\^|~>?|[<>!]?=?)\s*(v?[\dxX*][\d.xX*]*)/g

@@ -1,6 +1,7 @@
+import { buffer } from 'node:stream/consumers'
 import { gunzipSync } from 'node:zlib'
 import type { ProbeHost } from 'tsplay'
-import { didYouMean, outputLines, shellScript } from 'tsplay/kit'
+import { didYouMean, httpGet, outputLines, shellScript } from 'tsplay/kit'
 import { chooseVersion, readIndex } from '../chart/versions.js'
 import { originOf } from '../input/origin.js'
 import type { ChartArgs } from '../input/request.js'
@@ -29,18 +30,14 @@ async function downloadHere(address: string, timeout: number): Promise<Buffer | 
   const url = new URL(address)
   const unchecked = `the server has no Helm, curl or wget, and your machine cannot read ${url.host}`
   if (/^(localhost|127\.[\d.]+|\[::1\])$/.test(url.hostname)) return { unchecked }
-  const login = url.username && Buffer.from(decodeURIComponent(`${url.username}:${url.password}`))
-  Object.assign(url, { username: '', password: '' })
   try {
-    const response = await fetch(url, {
-      headers: login ? { authorization: `Basic ${login.toString('base64')}` } : {},
-      signal: AbortSignal.timeout(Math.ceil(timeout * 1000)),
-    })
-    const body = Buffer.from(await response.arrayBuffer())
-    if (response.ok) return body
-    if (response.status < 404) return { unchecked, mayBeDown: true }
+    const signal = AbortSignal.timeout(Math.ceil(timeout * 1000))
+    const response = await httpGet(url, { seconds: timeout, signal })
+    const [status, body] = [response.statusCode!, await buffer(response)]
+    if (status < 300) return body
+    if (status < 404) return { unchecked, mayBeDown: true }
     return {
-      obstacle: { kind: 'unreachable', cause: `${originOf(address)} answers HTTP ${response.status}` },
+      obstacle: { kind: 'unreachable', cause: `${originOf(address)} answers HTTP ${status}` },
     }
   } catch {
     return { unchecked, mayBeDown: true }

@@ -1,6 +1,8 @@
 import { createHash } from 'node:crypto'
 import { pipeline, Readable } from 'node:stream'
 import { createGunzip } from 'node:zlib'
+import { Header, type HeaderData } from 'tar/header'
+import { Pax } from 'tar/pax'
 import { ModuleFailure } from '../../kit/module.js'
 
 /** An archive member. */
@@ -97,7 +99,8 @@ export function readZipListing(lines: readonly string[]): Entry[] {
 const blockSize = 512
 
 /**
- * Reads a plain or gzipped tar archive with bounded memory. Supports ustar, GNU long names and pax paths.
+ * Reads a plain or gzipped tar archive with bounded memory. It does not use the library's `Parser`, which drops the names
+ * of owners in GNU tar's default format.
  * @param isSelected selects the entries whose content is included in the SHA-256
  * @throws ModuleFailure if the input is not such an archive
  */
@@ -114,20 +117,22 @@ async function readEntries(source: Readable, isSelected: (raw: string) => boolea
   const hash = createHash('sha256')
   const entries: Entry[] = []
   const reader = new BlockReader(await decompress(source))
-  let longNames: { path?: string; target?: string } = {}
+  /** What the headers before an entry say about it. */
+  let extended: HeaderData = {}
   for (;;) {
     const head = await reader.take(blockSize)
     if (head === undefined && entries.length === 0) throw notTarError()
     if (head === undefined || head.every((byte) => byte === 0)) break
-    const { type, path, target, size, stored } = readHeader(head)
-    if (type === 'L' || type === 'K' || type === 'x') {
+    const { type, path = '', linkpath = '', size = 0, mode = 0 } = readHeader(head, extended)
+    if (type === 'ExtendedHeader' || type.startsWith('NextFileHasLong')) {
       const text = (await reader.content(size)).toString('utf8')
-      if (type === 'x') longNames = { ...longNames, ...readPax(text) }
-      else longNames = { ...longNames, [type === 'L' ? 'path' : 'target']: text.replace(/\0.*$/s, '') }
+      if (type === 'ExtendedHeader') extended = Pax.parse(text, extended)
+      else extended[type === 'NextFileHasLongPath' ? 'path' : 'linkpath'] = untilNul(text)
       continue
     }
-    const kind = ({ 0: 'file', 2: 'link', 5: 'directory' } as const)[type as '0'] ?? 'other'
-    const raw = longNames.path ?? path
+    const kind =
+      ({ File: 'file', SymbolicLink: 'link', Directory: 'directory' } as const)[type as 'File'] ?? 'other'
+    const raw = extended.path ?? path
     if (raw.length > maxPathLength)
       throw new ModuleFailure(`the archive holds a name of more than ${maxPathLength} characters`)
     if (entries.length >= maxEntries)
@@ -135,16 +140,17 @@ async function readEntries(source: Readable, isSelected: (raw: string) => boolea
     const clean = normalizePath(raw)
     const isHashed = kind === 'file' && isSelected(raw)
     await reader.streamContent(size, isHashed ? (chunk) => hash.update(chunk) : () => undefined)
-    if (type !== 'g')
+    const nameAt = (at: number): string => untilNul(head.toString('utf8', at, at + 32))
+    if (type !== 'GlobalExtendedHeader')
       entries.push({
         kind,
         path: clean,
         raw,
         size: kind === 'file' ? size : 0,
-        target: longNames.target ?? target,
-        stored,
+        target: extended.linkpath ?? linkpath,
+        stored: { mode: mode & 0o777, owner: nameAt(265), group: nameAt(297) },
       })
-    longNames = {}
+    extended = {}
   }
   return { ...withoutDot(entries), sha256: hash.digest('hex') }
 }
@@ -170,35 +176,16 @@ async function decompress(source: Readable): Promise<AsyncIterable<Buffer>> {
 const notTarError = () =>
   new ModuleFailure('not a tar archive, plain or gzipped', {}, 'for other formats, set `creates`')
 
-function readHeader(head: Buffer) {
-  const field = (from: number, to: number) => head.toString('utf8', from, to).replace(/\0.*$/s, '')
-  const sum = Number.parseInt(field(148, 156).trim(), 8)
-  const actualChecksum = head.reduce((total, byte, at) => total + (at >= 148 && at < 156 ? 32 : byte), 0)
-  if (sum !== actualChecksum) throw notTarError()
-  const prefix = field(257, 262) === 'ustar' && head[262] === 0 ? field(345, 500) : ''
-  const type = head[156] === 0 ? '0' : String.fromCharCode(head[156]!)
-  const isBase256 = (head[124]! & 0x80) !== 0
-  const size = isBase256
-    ? Number(head.readBigUInt64BE(128))
-    : Number.parseInt(field(124, 136).trim() || '0', 8)
-  return {
-    type,
-    path: prefix === '' ? field(0, 100) : `${prefix}/${field(0, 100)}`,
-    target: field(157, 257),
-    stored: {
-      mode: Number.parseInt(field(100, 108), 8) & 0o777,
-      owner: field(265, 297),
-      group: field(297, 329),
-    },
-    size,
-  }
-}
+const untilNul = (text: string): string => text.replace(/\0.*$/s, '')
 
-function readPax(text: string): { path?: string; target?: string } {
-  const found: { path?: string; target?: string } = {}
-  for (const match of text.matchAll(/(?:^|\n)?\d+ (path|linkpath)=([^\n]*)\n/g))
-    found[match[1] === 'path' ? 'path' : 'target'] = match[2]!
-  return found
+function readHeader(head: Buffer, extended: HeaderData): Header {
+  try {
+    const header = new Header(head, 0, extended)
+    if (header.cksumValid) return header
+  } catch {
+    // The library throws for a field that is no number.
+  }
+  throw notTarError()
 }
 
 /** Reads exact byte counts from a stream. */

@@ -2,9 +2,10 @@ import { createHash, randomUUID } from 'node:crypto'
 import { createWriteStream, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { Readable, Transform } from 'node:stream'
+import { type Readable, Transform } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import { createReadStream } from '../../../disk.js'
+import { httpGet } from '../../kit/http-get.js'
 import { ModuleFailure } from '../../kit/module.js'
 import { RunStore } from '../../kit/run-store.js'
 import { reveal } from '../../kit/schema.js'
@@ -36,10 +37,8 @@ async function request(spec: Download, folder: string): Promise<Content> {
   const hash = createHash('sha256')
   const checksumHash = createHash(spec.sum?.algorithm ?? 'sha256')
   let size = 0
-  const idleTimer = createIdleTimer(spec)
   const hashingStream = new Transform({
     transform(chunk: Buffer, _encoding, done) {
-      idleTimer.refresh()
       hash.update(chunk)
       checksumHash.update(chunk)
       size += chunk.length
@@ -47,13 +46,11 @@ async function request(spec: Download, folder: string): Promise<Content> {
     },
   })
   try {
-    const body = await bodyOf(spec, idleTimer.signal)
+    const body = await bodyOf(spec)
     await pipeline(body, hashingStream, createWriteStream(path, { flags: 'wx', mode: 0o600 }))
   } catch (error) {
     rmSync(path, { force: true })
-    throw failure(spec, idleTimer.signal.aborted ? idleTimer.signal.reason : error)
-  } finally {
-    idleTimer.end()
+    throw failure(spec, error as Error)
   }
   const sha256 = hash.digest('hex')
   checkSum(spec, { algorithm: spec.sum?.algorithm ?? 'sha256', hex: checksumHash.digest('hex') })
@@ -66,25 +63,17 @@ function checkSum({ url, sha256, sum }: Download, { algorithm, hex }: Checksum):
     throw new ModuleFailure(`checksum mismatch of ${url}: ${algorithm} is ${hex}, expected ${wanted}`)
 }
 
-/** Creates an abort signal that fires after `timeout` seconds without data. */
-function createIdleTimer({ timeout }: Download) {
-  const stop = new AbortController()
-  const timer = setTimeout(() => stop.abort(new Error(`no data for ${timeout} s`)), timeout * 1000)
-  return { signal: stop.signal, refresh: () => timer.refresh(), end: () => clearTimeout(timer) }
+async function bodyOf({ url, headers, user, timeout }: Download): Promise<Readable> {
+  const given = Object.entries(headers).map(([name, value]) => [name, reveal(value)])
+  const all = Object.fromEntries([...given, ...basicAuth(user).map((line) => line.split(': '))])
+  const response = await httpGet(new URL(url), { headers: all, seconds: timeout })
+  if (response.statusCode! < 300) return response
+  response.destroy()
+  throw new Error(`${response.statusCode} ${response.statusMessage}`.trim())
 }
 
-async function bodyOf({ url, headers, user }: Download, signal: AbortSignal): Promise<Readable> {
-  const requestHeaders = new Headers(Object.entries(headers).map(([name, value]) => [name, reveal(value)]))
-  for (const line of basicAuth(user)) requestHeaders.set('authorization', line.slice(line.indexOf(' ') + 1))
-  const response = await fetch(url, { headers: requestHeaders, signal })
-  if (!response.ok) throw new Error(`${response.status} ${response.statusText}`.trim())
-  return response.body ? Readable.fromWeb(response.body as never) : Readable.from([])
-}
-
-function failure({ url }: Download, error: unknown): ModuleFailure {
-  const cause = error instanceof Error && error.cause instanceof Error ? error.cause : (error as Error)
-  return new ModuleFailure(`could not fetch ${url} on the controller: ${cause.message || String(cause)}`)
-}
+const failure = ({ url }: Download, { message, code }: NodeJS.ErrnoException): ModuleFailure =>
+  new ModuleFailure(`could not fetch ${url} on the controller: ${message || code}`)
 
 function temporaryFolder(store: RunStore): string {
   const path = mkdtempSync(join(tmpdir(), 'tsplay-fetched-'))

@@ -44,6 +44,12 @@ it.each<[string, unknown]>([
   ['{a: text, b: numbers[0]}', { a: 'text', b: 3 }],
   ['not_null(nothing, text)', 'text'],
   ['numbers[10]', null],
+  ["servers[?name > 's1'].name", ['s2', 's3']],
+  ['to_string(map.a)', '{"v":1}'],
+  ['sort(`[10, 9, 1]`)', [1, 9, 10]],
+  ['contains(nested, `[3]`)', true],
+  ['nothing | {a: b}', null],
+  ['map.constructor', null],
 ])('json_query: %s', (query, expected) => {
   expect(readQuery(query)(data)).toEqual(expected)
 })

@@ -17,6 +17,7 @@ import { join } from 'node:path'
 import { Readable } from 'node:stream'
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import { readTar } from '../../../../runner/modules/files/archive/manifest.js'
+import { filesOfTar } from '../../../../runner/modules/files/archive/tar-files.js'
 import { unarchive } from '../../../../runner/modules/files/unarchive.js'
 import { localController, runModule } from '../../../support/cases.js'
 import { localHost } from '../../../support/local-host.js'
@@ -83,4 +84,17 @@ test('closes the stream of a controller archive after reading it', async () => {
   const stream = createReadStream(big)
   await readTar(stream, () => true)
   expect(stream.destroyed).toBe(true)
+})
+
+test.each(['gnu', 'pax', 'ustar'])('reads long names and owners in the format %s', async (format) => {
+  const path = `${'d'.repeat(99)}/é${'f'.repeat(60)}`
+  const words = [`--format=${format}`, '--owner=ann:7', '--group=dev:8', '--mode=640']
+  const tar = execFileSync('tar', [...words, `--transform=s,.*,${path},`, '-cf', '-', 'tool/run'], {
+    cwd: dir,
+  })
+  expect((await readTar(Readable.from([tar]), () => true)).entries).toMatchObject([
+    { kind: 'file', path, size: 4, stored: { mode: 0o640, owner: 'ann', group: 'dev' } },
+  ])
+  expect(filesOfTar(tar)).toEqual(new Map([[path, Buffer.from('one\n')]]))
+  expect(() => filesOfTar(tar.subarray(0, tar.indexOf('one\n') + 2))).toThrow(/Truncated/)
 })

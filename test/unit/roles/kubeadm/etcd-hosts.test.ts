@@ -17,9 +17,13 @@ import { kubeEtcdHostProblems } from '../../../../roles/preflight/functions/etcd
 import { cluster } from '../plan/clusters.js'
 
 const addressOf = (name: string) => `192.0.2.3${name[1]}`
-const authority = newAuthority('etcd', Date.now())
-const certificate = (name: string) =>
-  signCertificate(authority, { name, usages: ['server'], hosts: [addressOf(name)] }, newKey(), Date.now())
+const authority = await newAuthority('etcd', Date.now())
+const certificates = new Map<string, string>()
+for (const name of ['e1', 'e2', 'e3', 'e4', 'e5']) {
+  const subject = { name, usages: ['server' as const], hosts: [addressOf(name)] }
+  certificates.set(name, await signCertificate(authority, subject, newKey(), Date.now()))
+}
+const certificate = (name: string): string => certificates.get(name)!
 
 /** Returns the members as look.sh prints them. A name that ends in ! is down. */
 const members = (list: string) =>

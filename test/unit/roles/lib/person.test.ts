@@ -1,9 +1,9 @@
 import { spawnSync } from 'node:child_process'
 import { expect, it } from 'vitest'
+import { newKey, signingRequest } from '../../../../roles/kube_ca/lib/sign.js'
 import { type ClusterObject, planAccess, recordOf } from '../../../../roles/kube_user_access/lib/access.js'
 import { credentialsOf, isCurrent } from '../../../../roles/kube_user_access/lib/credentials.js'
 import type { UserRequest } from '../../../../roles/kube_user_access/lib/request.js'
-import { newSigningRequest } from '../../../../roles/kube_user_access/lib/signing-request.js'
 import { k3sPersonRequestModule as module } from '../../../../roles/kube_user_access/library/k3s_person_request.js'
 import { issue } from '../../../lab/k3s/src/pki/issue.js'
 
@@ -47,9 +47,9 @@ it.each([
   })
 })
 
-it('creates a signing request with a long subject that OpenSSL verifies', () => {
-  const groups = ['a', 'b', 'c', 'd'].map((letter) => letter.repeat(64))
-  const { request: input } = newSigningRequest('zoë', groups)
+it('creates a signing request with a long subject that OpenSSL verifies', async () => {
+  const groups = [...['a', 'b', 'c', 'd'].map((letter) => letter.repeat(64)), '#0c0161', 'a\\41"b"']
+  const input = await signingRequest({ name: 'zoë', groups }, newKey())
   const { stdout, stderr } = spawnSync(
     'openssl',
     ['req', '-verify', '-noout', '-subject', '-nameopt', 'utf8'],

@@ -17,7 +17,7 @@ it('reproduces the signature example in the Amazon S3 documentation', () => {
   }
   const url = signedUrl(request, { ...keys, region: 'us-east-1' }, new Date('2013-05-24T00:00:00Z'))
   expect(url.split('&X-Amz-Signature=')).toEqual([
-    expect.stringContaining('https://examplebucket.s3.amazonaws.com/test.txt?X-Amz-Algorithm='),
+    expect.stringMatching(/^https:\/\/examplebucket.s3.amazonaws.com\/test.txt\?.*X-Amz-Algorithm=/),
     'aeeed9bbccd4d02ee5c0109b86d86835f995330da4c265957d157751f604d404',
   ])
 })

@@ -52,8 +52,7 @@ const functions: Readonly<Record<string, Run>> = {
   sum: ([list]) => sum(list),
   to_array: ([x]) => (Array.isArray(x) ? x : [x]),
   to_number: ([x]) => (typeof x === 'number' ? x : /^-?\d+(\.\d+)?$/.test(String(x)) ? Number(x) : null),
-  to_string: ([x]) =>
-    typeof x === 'string' ? x : dumpJson(x, { indent: '', separators: [',', ':'], sortKeys: false }),
+  to_string: ([x]) => (typeof x === 'string' ? x : dumpJson(x, { separators: [',', ':'] })),
   type: ([x]) => typeOf(x),
   values: ([map]) => Object.values(toMapping(map)),
 }

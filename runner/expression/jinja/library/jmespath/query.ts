@@ -1,4 +1,4 @@
-import { isEqual } from '../../values/compare.js'
+import { isEqual, order } from '../../values/compare.js'
 import { fail, isMapping, numberOf } from '../../values/values.js'
 import { callFunction, type Query } from './functions.js'
 import { type Token, tokensOf } from './tokens.js'
@@ -46,16 +46,17 @@ const memberOf =
 const comparisons: Readonly<Record<string, (a: unknown, b: unknown) => boolean | null>> = {
   '==': isEqual,
   '!=': (a, b) => !isEqual(a, b),
-  '<': numeric((a, b) => a < b),
-  '<=': numeric((a, b) => a <= b),
-  '>': numeric((a, b) => a > b),
-  '>=': numeric((a, b) => a >= b),
+  '<': ordered((sign) => sign < 0),
+  '<=': ordered((sign) => sign <= 0),
+  '>': ordered((sign) => sign > 0),
+  '>=': ordered((sign) => sign >= 0),
 }
 
-function numeric(predicate: (a: number, b: number) => boolean) {
+/** Like Python's jmespath, it compares two strings too, such as dates. The specification has only numbers. */
+function ordered(predicate: (sign: number) => boolean) {
   return (a: unknown, b: unknown): boolean | null => {
-    const [x, y] = [numberOf(a), numberOf(b)]
-    return x === undefined || y === undefined ? null : predicate(x, y)
+    const areNumbers = numberOf(a) !== undefined && numberOf(b) !== undefined
+    return areNumbers || (typeof a === 'string' && typeof b === 'string') ? predicate(order(a, b)) : null
   }
 }
 
