@@ -25,3 +25,7 @@ export function parseLimitedJson(text: string, lengthLimit = maxLength): unknown
   checkJsonLimits(text, lengthLimit)
   return JSON.parse(text)
 }
+
+/** Whether a value is an object other than a list. */
+export const isMapping = (value: unknown): value is Record<string, unknown> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value)

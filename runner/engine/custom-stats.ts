@@ -1,4 +1,5 @@
 import type { CustomData } from '../events.js'
+import { isMapping } from '../json.js'
 
 /** The data collected by `set_stats`, for the whole run and per host. */
 export interface CustomStats {
@@ -32,8 +33,4 @@ function aggregateValues(before: unknown, after: unknown): unknown {
   if (typeof before === 'string' && typeof after === 'string') return before + after
   if (Array.isArray(before) && Array.isArray(after)) return [...before, ...after]
   return isMapping(before) && isMapping(after) ? { ...before, ...after } : after
-}
-
-function isMapping(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
 }

@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { createHash, hash } from 'node:crypto'
 import { open, readFileSync, statSync } from '../disk.js'
 import { stampOf } from '../syntax/files.js'
 
@@ -33,7 +33,7 @@ async function digestSmallFile(path: string): Promise<Digest> {
 
 export const digestOf = (content: Buffer): Digest => ({
   size: content.length,
-  sha256: createHash('sha256').update(content).digest('hex'),
+  sha256: hash('sha256', content),
 })
 
 /** Reads into one buffer. A stream allocates one for each chunk, and V8 then collects the whole heap again and again. */

@@ -3,7 +3,7 @@ import { closeSync, openSync, readSync } from 'node:fs'
 import { resolve } from 'node:path'
 import type { Report } from '../errors.js'
 import { type Compiled, compileNode, constant } from '../expression/index.js'
-import { JsonLimitError, parseLimitedJson } from '../json.js'
+import { isMapping, JsonLimitError, parseLimitedJson } from '../json.js'
 import { withholdValues } from '../source.js'
 import type { Files } from '../syntax/files.js'
 import { parseYamlData } from '../syntax/yaml.js'
@@ -12,7 +12,7 @@ import { foreignVariableProblem } from '../vars/variables.js'
 import { addChild, addHost, type Draft, groupOf } from './builder.js'
 import { groupNameProblem, readPriority } from './group-names.js'
 import { nameProblem } from './host-key.js'
-import { isObject, isTerraform, type Json, translateTerraform } from './terraform.js'
+import { isTerraform, type Json, translateTerraform } from './terraform.js'
 
 /** The timeout for one call of an inventory program. */
 const timeoutMs = 60_000
@@ -61,7 +61,7 @@ export function readListing(listing: Json, path: string, files: Files, draft: Dr
   const program: Program = { path, files, draft, report, hosts: new Set() }
   const { _meta: meta, ...groups } = listing
   for (const [name, body] of Object.entries(groups)) readGroup(name, body, program)
-  const metaHostvars = isObject(meta) && isObject(meta.hostvars) ? meta.hostvars : undefined
+  const metaHostvars = isMapping(meta) && isMapping(meta.hostvars) ? meta.hostvars : undefined
   const hostvars = new Map<string, unknown>()
   for (const host of program.hosts) {
     const hostVars = metaHostvars
@@ -71,7 +71,7 @@ export function readListing(listing: Json, path: string, files: Files, draft: Dr
       : runProgram(program, ['--host', host])
     if (hostVars === undefined) return
     hostvars.set(host, hostVars)
-    if (isObject(hostVars)) setHost(host, hostVars, program)
+    if (isMapping(hostVars)) setHost(host, hostVars, program)
     else fail(program, `the variables of ${host} must be an object`)
   }
   files.inventoryAnswers?.set(resolve(path), { ...groups, _meta: { hostvars: Object.fromEntries(hostvars) } })
@@ -100,7 +100,7 @@ function runProgram(program: Program, args: readonly string[]): Json | undefined
   if (stdout.trim() === '' && args[0] === '--host') return {}
   try {
     const value = parseLimitedJson(stdout, maxBytes)
-    if (isObject(value)) return value
+    if (isMapping(value)) return value
     return fail(program, `${commandLine} must print a JSON object`)
   } catch (problem) {
     if (problem instanceof JsonLimitError)
@@ -118,7 +118,7 @@ function readGroup(name: string, body: unknown, program: Program): undefined {
   const problem = groupNameProblem(name)
   if (problem) return fail(program, `${program.path}: ${problem}`)
   groupOf(program.draft, name)
-  const parts = Array.isArray(body) ? { hosts: body } : isObject(body) ? body : undefined
+  const parts = Array.isArray(body) ? { hosts: body } : isMapping(body) ? body : undefined
   if (!parts) return fail(program, `${program.path}: the group ${name} must be an object or a list`)
   const isBare = !['hosts', 'vars', 'children'].some((part) => Object.hasOwn(parts, part))
   const { hosts, vars, children } = isBare ? { hosts: [name], vars: parts, children: undefined } : parts
@@ -135,7 +135,7 @@ function readGroup(name: string, body: unknown, program: Program): undefined {
     if (problem) fail(program, `${program.path}: ${problem}`)
     else addChild(program.draft, name, child)
   }
-  if (isObject(vars)) setGroup(name, vars, program)
+  if (isMapping(vars)) setGroup(name, vars, program)
   else if (vars !== undefined) fail(program, `${program.path}: vars of ${name} must be an object`)
   return undefined
 }

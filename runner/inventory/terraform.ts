@@ -1,11 +1,7 @@
-import { parseLimitedJson } from '../json.js'
+import { isMapping, parseLimitedJson } from '../json.js'
 // Translates Terraform or OpenTofu outputs or state into the output format of an inventory program.
 
 export type Json = Readonly<Record<string, unknown>>
-
-export function isObject(value: unknown): value is Json {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
-}
 
 interface Group {
   readonly hosts: unknown[]
@@ -20,8 +16,8 @@ interface ParsedInventory {
   readonly problems: string[]
 }
 
-const isOutput = (value: unknown) => isObject(value) && 'sensitive' in value && 'type' in value
-const objects = (value: unknown): Json[] => (Array.isArray(value) ? value.filter(isObject) : [])
+const isOutput = (value: unknown) => isMapping(value) && 'sensitive' in value && 'type' in value
+const objects = (value: unknown): Json[] => (Array.isArray(value) ? value.filter(isMapping) : [])
 
 export function isTerraform(json: Json): boolean {
   const values = Object.values(json)
@@ -56,8 +52,8 @@ export function translateTerraform(json: Json): { answer: Json } | { problems: r
   if (isState && json.version !== 4) return { problems: [`only version 4 of the state is read: ${pullHint}`] }
 
   const found: ParsedInventory = { groups: new Map(), hostvars: new Map(), problems: [] }
-  const outputs = !isState ? json : isObject(json.outputs) ? json.outputs : {}
-  if (isObject(outputs.inventory)) readGroups(outputs.inventory.value, 'inventory', found)
+  const outputs = !isState ? json : isMapping(json.outputs) ? json.outputs : {}
+  if (isMapping(outputs.inventory)) readGroups(outputs.inventory.value, 'inventory', found)
   if (isState) for (const resource of objects(json.resources)) readResource(resource, found)
   if (found.problems.length === 0 && found.hostvars.size === 0)
     found.problems.push(
@@ -77,7 +73,7 @@ function groupOf(name: string, { groups }: ParsedInventory): Group {
 
 /** Returns a value as a map. Terraform uses null for an omitted value, so null becomes an empty map. */
 function mapOf(value: unknown, location: string, found: ParsedInventory): Json {
-  if (isObject(value)) return value
+  if (isMapping(value)) return value
   if (value !== null && value !== undefined) found.problems.push(`${location} must be a map`)
   return {}
 }

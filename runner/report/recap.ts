@@ -1,6 +1,7 @@
 import type { CustomData, HostStats, Summary } from '../events.js'
 import { hasFailed } from '../exit-codes.js'
 import { hostCount } from '../host-ranges.js'
+import { sumBy } from '../sum.js'
 import { oneLine, type Paint, seconds } from './format.js'
 import { rowLines } from './rows.js'
 
@@ -17,7 +18,7 @@ export function recapLines(
   const hasCounts = (column: keyof HostStats) => Object.values(stats).some((host) => host[column])
   const always = ['ok', 'changed', 'unreachable', 'failed', 'skipped', 'rescued', 'ignored'] as const
   const all: (keyof HostStats)[] = [...always, ...(['locked', 'unknown'] as const).filter(hasCounts)]
-  const isWide = width + 3 + all.reduce((sum, column) => sum + column.length + 6, 0) > maxWidth
+  const isWide = width + 3 + sumBy(all, (column) => column.length + 6) > maxWidth
   const columns = isWide
     ? all.filter((column) => /^(ok|changed|failed)$/.test(column) || hasCounts(column))
     : all
@@ -65,8 +66,7 @@ export function closingLine(event: {
 }): string {
   const hosts = Object.values(event.stats)
   const all = hostCount(Object.keys(event.stats))
-  const sum = (column: keyof HostStats): number =>
-    hosts.reduce((total, host) => total + (host[column] ?? 0), 0)
+  const sum = (column: keyof HostStats): number => sumBy(hosts, (host) => host[column] ?? 0)
   const changedCount = hosts.filter((host) => host.changed > 0).length
   const changes =
     changedCount === 0

@@ -1,10 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { isCollection, isMap, isScalar, isSeq, parseDocument } from 'yaml'
+import { isMapping } from '../json.js'
 import { stringifyYaml } from './yaml.js'
-
-type Mapping = Readonly<Record<string, unknown>>
-const isMapping = (value: unknown): value is Mapping =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)
 
 /** With the failsafe schema, every scalar is written as it was read. */
 const parse = (text: string) => parseDocument(text, { schema: 'failsafe', logLevel: 'silent' })

@@ -1,5 +1,5 @@
 import { type Alias, isAlias, isMap, isScalar, type ParsedNode, type Scalar, type YAMLMap } from 'yaml'
-import { maxDepth } from '../json.js'
+import { isMapping, maxDepth } from '../json.js'
 import { maxNodes } from './documents.js'
 
 /** Returns the value of a scalar that is plain or has a tag, such as `tag:yaml.org,2002:int`. An error that it throws gets the scalar's place. */
@@ -32,9 +32,6 @@ interface Anchored {
   /** The number of its values, with those of its aliases. */
   readonly size: number
 }
-
-const isMapping = (value: unknown): value is object =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)
 
 const isMergeKey = (key: ParsedNode): boolean =>
   isScalar(key) && key.source === '<<' && (key.tag ? key.tag.endsWith(':merge') : key.type === 'PLAIN')

@@ -45,6 +45,7 @@ const layers = [
   'glob.ts',
   'host-ranges.ts',
   'json.ts',
+  'sum.ts',
   'version.ts',
   'run-names.ts',
   'syntax',

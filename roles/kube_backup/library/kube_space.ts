@@ -1,5 +1,5 @@
 import { defineModule, ModuleFailure, z } from 'tsplay'
-import { int, joinWords, outputText, path, refusal, shellScript } from 'tsplay/kit'
+import { int, joinWords, outputText, path, refusal, shellScript, sumBy } from 'tsplay/kit'
 import { diskFunction, freeSpace, parseDisks, spaceProblems } from 'tsplay/roles/kube_cluster/lib/disks.js'
 
 const script = shellScript(
@@ -33,7 +33,7 @@ export const kubeSpace = defineModule({
   async probe(host, { datastore = '/dev/null', needs }) {
     const paths = joinWords([...new Set(needs.map((need) => need.path))])
     const output = outputText((await host.query(script({ paths, datastore }))).stdout)
-    const dataKib = [...output.matchAll(/^data (\d+)$/gm)].reduce((sum, [, size]) => sum + Number(size), 0)
+    const dataKib = sumBy([...output.matchAll(/^data (\d+)$/gm)], ([, size]) => Number(size))
     const kib: Record<string, number> = {}
     for (const { path, mb, copies } of needs)
       kib[path] = (kib[path] ?? marginKib) + mb * 1024 + copies * dataKib

@@ -1,5 +1,5 @@
 import { join, relative } from 'node:path'
-import { existsSync, readdirSync, readFileSync, statSync } from 'tsplay/kit'
+import { existsSync, readdirSync, readFileSync, statSync, sumBy } from 'tsplay/kit'
 import { alignColumns } from 'tsplay/roles/kube_cluster/lib/table.js'
 
 export interface Backup {
@@ -13,7 +13,7 @@ export interface Backup {
 export function backupAt(path: string): Backup | undefined {
   try {
     const { time, version = null } = JSON.parse(readFileSync(join(path, 'manifest.json'), 'utf8'))
-    const bytes = readdirSync(path).reduce((sum, name) => sum + statSync(join(path, name)).size, 0)
+    const bytes = sumBy(readdirSync(path), (name) => statSync(join(path, name)).size)
     return { path, time: String(time ?? '-'), version, bytes }
   } catch {
     return undefined

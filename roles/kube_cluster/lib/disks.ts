@@ -1,4 +1,5 @@
 import type { Remedy } from 'tsplay/kit'
+import { sumBy } from 'tsplay/kit'
 /** The file system that holds a path. */
 export interface Disk {
   readonly path: string
@@ -44,7 +45,7 @@ export function spaceProblems(disks: readonly Disk[], needs: Readonly<Record<str
   return [...new Map(disks.map((disk) => [disk.mount, disk])).values()].flatMap(
     ({ mount, freeKib, inodes }) => {
       const paths = disks.filter((disk) => disk.mount === mount).map(({ path }) => path)
-      const needed = paths.reduce((sum, path) => sum + needs[path]!, 0)
+      const needed = sumBy(paths, (path) => needs[path]!)
       if (freeKib < needed)
         return `${mount} has ${mebibytes(freeKib)} free, but ${mebibytes(needed + 1023)} are needed for ${paths.join(' and ')}`
       return inodes !== null && inodes.free < neededInodes ? `${mount} has ${inodes.free} free inodes` : []

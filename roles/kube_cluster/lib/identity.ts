@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 
 /** The identity of a cluster, read from one of its hosts. All values are SHA-256 digests. */
 export interface Identity {
@@ -11,18 +11,16 @@ export interface Identity {
 /** The file in the configuration directory of a server that lists the replaced CAs. */
 export const formerCasFile = '.tsplay-former-cas'
 
-const digest = (data: string | Buffer): string => createHash('sha256').update(data).digest('hex')
-
 /**
  * @param pem the CA file. It is missing during a restore; the most recently replaced CA is then used.
  * @param formerCas the text of `formerCasFile`
  */
 export function readIdentity(pem: string | undefined, formerCas: string | undefined): Identity | null {
   const chain = [...(pem ?? '').matchAll(/-----BEGIN CERTIFICATE-----([^-]+)-----END CERTIFICATE-----/g)].map(
-    ([, body]) => digest(Buffer.from(body!, 'base64')),
+    ([, body]) => hash('sha256', Buffer.from(body!, 'base64')),
   )
   const former = (formerCas?.match(/^[0-9a-f]{64}$/gm) ?? []).toReversed()
-  const [ca, ...related] = chain.length > 0 ? [...chain, digest(pem!), ...former] : former
+  const [ca, ...related] = chain.length > 0 ? [...chain, hash('sha256', pem!), ...former] : former
   return ca === undefined ? null : { ca, related }
 }
 

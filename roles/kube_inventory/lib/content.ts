@@ -1,5 +1,5 @@
 import type { Setting } from 'tsplay'
-import { didYouMean, fromYaml } from 'tsplay/kit'
+import { didYouMean, fromYaml, isMapping } from 'tsplay/kit'
 import { isAgentLimit } from 'tsplay/roles/kube_cluster/lib/batches.js'
 import { isList, strayWord } from 'tsplay/roles/kube_ownership/lib/k3s/flags.js'
 
@@ -11,9 +11,6 @@ export interface Problem {
   /** Whether a run can still have the intended result. */
   readonly isTolerated?: boolean
 }
-
-const isMapping = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)
 
 /** Checks what a type cannot express: YAML in text, the flags of k3s, labels and taints. */
 export function contentProblem(name: string, setting: Setting): Problem | undefined {

@@ -1,12 +1,9 @@
 import { isDeepStrictEqual } from 'node:util'
-import { fromYaml, updateYaml } from 'tsplay/kit'
+import { fromYaml, isMapping, updateYaml } from 'tsplay/kit'
 import type { Kubeconfig } from './kubeconfig.js'
 
 const lists = ['clusters', 'users', 'contexts']
 const keys = [...lists, 'apiVersion', 'kind', 'preferences', 'current-context', 'extensions']
-
-const isMapping = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)
 
 /** Returns why a text is not a kubeconfig, or null. An empty text is one. The reason quotes nothing, because the text may be secret. */
 export function kubeconfigProblem(text: string): string | null {

@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import type { KubeObject } from './manifest.js'
 
 /** Kubernetes avoids these characters in hashes, so that they cannot form words. */
@@ -14,7 +14,7 @@ export function withHashedName(object: KubeObject): KubeObject {
     /[\u007f-\uffff]/g,
     (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`,
   )
-  const digest = createHash('sha256').update(text).digest('hex').slice(0, 10)
+  const digest = hash('sha256', text).slice(0, 10)
   const suffix = digest.replace(/./g, (digit) => substitutes[digit] ?? digit)
   return { ...object, metadata: { ...metadata, [field]: `${metadata[field]}-${suffix}` } }
 }

@@ -1,3 +1,4 @@
+import { amount } from 'tsplay/kit'
 import type { Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { pairsOf } from './pairs.js'
 import { type CheckedNode, readPods } from './pods.js'
@@ -72,9 +73,7 @@ export function resultOf(
         ? `${problems.join('. ')}. To skip this check, set cluster_network_check: false`
         : null,
     lines: [
-      ...(reached.size > 0
-        ? [`Pods on ${reached.size} node${reached.size > 1 ? 's' : ''} respond to other nodes.`]
-        : []),
+      ...(reached.size > 0 ? [`Pods on ${amount(reached.size, 'node')} respond to other nodes.`] : []),
       ...(skipped.length > 0 ? [`Not checked on ${skipped.join(', ')}: the test pod got no address.`] : []),
       ...(untested.size > 0
         ? [`Not checked from ${[...untested].join(', ')}: this needs bash or wget.`]

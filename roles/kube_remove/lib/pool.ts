@@ -1,4 +1,4 @@
-import { commandText, optionText, type Problem, refusal } from 'tsplay/kit'
+import { amount, commandText, optionText, type Problem, refusal } from 'tsplay/kit'
 import { poolsOf, unknownPool } from 'tsplay/roles/kube_inventory/lib/pool-sizes.js'
 
 export interface PoolRequest {
@@ -41,7 +41,7 @@ export function choosePool(request: PoolRequest): { candidates: readonly string[
   if (replicas !== null && (replicas < 0 || replicas > candidates.length))
     return {
       problem: refusal(
-        `${optionText('replicas', replicas)} is not possible: ${pool} has ${candidates.length} host${candidates.length === 1 ? '' : 's'} in the inventory`,
+        `${optionText('replicas', replicas)} is not possible: ${pool} has ${amount(candidates.length, 'host')} in the inventory`,
         `Use a number from 0 to ${candidates.length}`,
       ),
     }

@@ -1,4 +1,4 @@
-import { commandLine } from 'tsplay/kit'
+import { amount, commandLine } from 'tsplay/kit'
 import { type Line, prose, verbatim } from './diagnosis/text.js'
 import type { ClusterStatus } from './status.js'
 
@@ -8,7 +8,7 @@ type Absent = Extract<ClusterStatus['hosts'][number], { reachable: false }>
 export function durationText(seconds: number): string {
   const [unit, size] = seconds < 7200 ? ['minute', 60] : seconds < 172_800 ? ['hour', 3600] : ['day', 86_400]
   const count = Math.floor(seconds / size)
-  return `${count} ${unit}${count === 1 ? '' : 's'}`
+  return amount(count, unit)
 }
 
 function stateText({ ready, not_ready_seconds: seconds }: Absent): string {

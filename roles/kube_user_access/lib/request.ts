@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { optionText } from 'tsplay/kit'
 
 /** A validated request to grant or revoke a user's access with kubeconfig.yaml. */
@@ -103,6 +103,6 @@ export function userRequest({
     ...{ user, role, namespace, revoke: revoke ?? false },
     groups: [...new Set(groups)].sort(),
     seconds: secondsOf(lifetime ?? '30d'),
-    id: `tsplay-user-${createHash('sha256').update(user).digest('hex').slice(0, 16)}`,
+    id: `tsplay-user-${hash('sha256', user).slice(0, 16)}`,
   }
 }

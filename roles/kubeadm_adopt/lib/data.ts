@@ -1,7 +1,5 @@
+import { isMapping } from 'tsplay/kit'
 import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
-
-export const isMapping = (value: unknown): value is Settings =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)
 
 /** Compares two values deeply. A number equals its string form, because inventories write flag values either way. */
 export function isSame(a: unknown, b: unknown): boolean {

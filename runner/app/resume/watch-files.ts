@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { inputListeners } from '../../disk.js'
 import type { Files } from '../../syntax/files.js'
@@ -60,5 +60,4 @@ export function stampOf(path: string): string {
 
 const unreadableStamp = '-1 0'
 
-const digest = (content: string | Buffer): string =>
-  createHash('sha256').update(content).digest('hex').slice(0, 20)
+const digest = (content: string | Buffer): string => hash('sha256', content).slice(0, 20)

@@ -1,3 +1,4 @@
+import { addAbortListener } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { RunEvent } from '../../events.js'
 import { stopJob } from './job.js'
@@ -27,21 +28,16 @@ const pollMs = 1000
 /** How long to wait for pods after the second Ctrl-C. It must be below the 12 s after which the process exits. */
 const abortMs = 8000
 
-function onAbort(signal: AbortSignal, listener: () => void): void {
-  if (signal.aborted) listener()
-  else signal.addEventListener('abort', listener, { once: true })
-}
-
 /** Reads the logs of the pods until each shard has ended or is lost. */
 export async function followJob(options: FollowOptions, shards: readonly number[]): Promise<void> {
   const { kubectl, job, listener } = options
   let activeFollowers = shards.map((shard) => new ShardFollower(shard, options))
-  onAbort(options.stop, () =>
+  addAbortListener(options.stop, () =>
     stopJob(kubectl, job).catch(({ message }: Error) =>
       listener.warn(`the Job cannot be stopped: ${message}`),
     ),
   )
-  onAbort(options.abort, () => {
+  addAbortListener(options.abort, () => {
     for (const follower of activeFollowers) follower.abort()
   })
   let lastResponseAt = performance.now()

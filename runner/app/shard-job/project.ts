@@ -3,6 +3,7 @@ import { dirname, join, relative, resolve } from 'node:path'
 import { usage } from '../../errors.js'
 import { shippedFolder } from '../../library/shipped-folder.js'
 import type { Plan } from '../../playbook/plays.js'
+import { sumBy } from '../../sum.js'
 import { diskFiles } from '../../syntax/files.js'
 import type { AppOptions } from '../options/options.js'
 import { isBelow, type ProjectFile, tooLargeError } from './bundle.js'
@@ -111,7 +112,7 @@ const linkOf = (path: string): string | undefined =>
 function readAll(paths: readonly string[], texts: ReadonlyMap<string, string>): ProjectFile[] {
   const stats = paths.map((path) => ({ path, info: statSync(path, { throwIfNoEntry: false }) }))
   const sizes = stats.map(({ path, info }) => ({ path, size: info?.isFile() ? info.size : 0 }))
-  const total = sizes.reduce((sum, { size }) => sum + size, 0)
+  const total = sumBy(sizes, ({ size }) => size)
   if (total > maxRawBytes) throw tooLargeError(`${Math.ceil(total / 1024)} KiB`, sizes)
   return stats.map(({ path, info }) => {
     const link = linkOf(path)

@@ -8,9 +8,11 @@ import { planOptionsOf } from '../../app/run.js'
 import { type Diagnostic, shownParts, usage } from '../../errors.js'
 import { type ExitCode, exitCodes } from '../../exit-codes.js'
 import { vaultedFiles } from '../../expression/vault.js'
+import { amount } from '../../host-ranges.js'
 import { isUnreadable } from '../../playbook/load.js'
 import { createPython } from '../../python/index.js'
 import { formatPosition } from '../../source.js'
+import { sumBy } from '../../sum.js'
 import { diskFiles } from '../../syntax/files.js'
 import type { Ask } from '../../transport/transport.js'
 import { parseArguments } from '../arguments.js'
@@ -46,10 +48,10 @@ function sections(findings: Findings, settingWarnings: readonly Diagnostic[], ve
   const native = [...findings.native].sort(
     ([a, countA], [b, countB]) => countB - countA || a.localeCompare(b),
   )
-  const total = native.reduce((sum, [, count]) => sum + count, 0)
+  const total = sumBy(native, ([, count]) => count)
   const names = native.map(([name, count]) => `${name}\0${count}`).join(', ')
   const all: Readonly<Record<string, readonly string[]>> = {
-    [`Native (${pluralize(total, 'task')})`]: (names.match(/\S.{0,96}(?= |$)/g) ?? []).map((line) =>
+    [`Native (${amount(total, 'task')})`]: (names.match(/\S.{0,96}(?= |$)/g) ?? []).map((line) =>
       line.replaceAll('\0', ' '),
     ),
     [`Through Python (ansible-core ${version}; modules need Python on their hosts)`]: [
@@ -77,12 +79,10 @@ function linesOf(diagnostic: Diagnostic): string[] {
   return [at ? `${at}: ${message}` : message, ...(hint ? [`  ${hint}`] : [])]
 }
 
-const pluralize = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`
-
 function formatConclusion({ blockers, conditional }: Findings, hasInventory: boolean): string {
   const isIncomplete = blockers.some(isUnreadable)
   return [
-    blockers.length > 0 ? `It will not run: ${pluralize(blockers.length, 'blocker')}.` : 'No blocker.',
+    blockers.length > 0 ? `It will not run: ${amount(blockers.length, 'blocker')}.` : 'No blocker.',
     conditional.length > 0 &&
       `It fails if a host reaches ${conditional.length === 1 ? 'the place' : 'one of the places'} listed as unsupported.`,
     isIncomplete && 'Variables and handlers are checked once all files and roles can be read.',

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Diagnostic } from '../../errors.js'
-import { JsonLimitError, parseLimitedJson } from '../../json.js'
+import { isMapping, JsonLimitError, parseLimitedJson } from '../../json.js'
 import { toPlain } from '../../syntax/read.js'
 import { parseYamlData, stringifyYaml } from '../../syntax/yaml.js'
 import { booleanOf } from '../booleans.js'
@@ -77,19 +77,15 @@ export function range(start: unknown, end?: unknown, step: unknown = 1): number[
 
 export function combine(...objects: unknown[]): unknown {
   return objects.reduce((left, right) => {
-    if (!isObject(right)) throw new EvaluationError('combine: expected objects')
+    if (!isMapping(right)) throw new EvaluationError('combine: expected objects')
     return merge(left, right)
   }, {})
 }
 
 function merge(left: unknown, right: unknown): unknown {
-  if (!isObject(left) || !isObject(right)) return right
+  if (!isMapping(left) || !isMapping(right)) return right
   const merged = new Map(Object.entries(left))
   for (const [key, value] of Object.entries(right))
     merged.set(key, merged.has(key) ? merge(merged.get(key), value) : value)
   return Object.fromEntries(merged)
-}
-
-function isObject(value: unknown): value is object {
-  return value !== null && typeof value === 'object' && !Array.isArray(value)
 }

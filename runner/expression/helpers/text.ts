@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { quote as quoteBytes } from '../../transport/quote.js'
 import { EvaluationError } from '../compiled.js'
 import { text } from './argument.js'
@@ -22,7 +22,7 @@ function decodeUtf8(bytes: Buffer): string {
 }
 
 export function sha256(value: unknown): string {
-  return createHash('sha256').update(text('sha256', value), 'utf8').digest('hex')
+  return hash('sha256', text('sha256', value))
 }
 
 export function quote(value: unknown): string {

@@ -1,6 +1,7 @@
 import { type AnyNode, parse } from 'acorn'
 import type { Report } from '../../errors.js'
 import type { Span } from '../../source.js'
+import { sumBy } from '../../sum.js'
 import type { Compiled, Scope } from '../compiled.js'
 import { type Analysis, analyse } from '../javascript/analyse.js'
 import { syntaxError, variableNames } from '../javascript/compile.js'
@@ -173,7 +174,7 @@ function lineSpan(
   line: number,
 ): { span: Span; code: string } {
   const lines = text.split('\n')
-  const start = lines.slice(0, line - 1).reduce((sum, each) => sum + each.length + 1, 0)
+  const start = sumBy(lines.slice(0, line - 1), (each) => each.length + 1)
   const end = start + (lines[line - 1]?.length ?? 0)
   const lineTags = tags.filter((tag) => tag.start >= start && tag.start <= end && tag.kind !== 'comment')
   const [tag] = lineTags

@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { sumBy } from '../../sum.js'
 import { bool, name, textList } from '../kit/schema.js'
 import { pgName, pgText, postgresqlAliases, postgresqlLogin, queryPsql, runPsql } from './lib/postgresql.js'
 import { outputFormat, readResult, readStatement } from './lib/postgresql-statement.js'
@@ -60,7 +61,7 @@ function resultsOf({ query }: Args, statements: readonly string[], printed: stri
     query_list: query,
     query_result: last?.rows ?? {},
     query_all_results: results.map(({ rows }) => rows),
-    rowcount: results.reduce((sum, { count }) => sum + count, 0),
+    rowcount: sumBy(results, ({ count }) => count),
     statusmessage: last?.status ?? '',
   }
 }

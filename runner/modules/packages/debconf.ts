@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { z } from 'zod'
 import { type Change, defineModule } from '../kit/module.js'
 import { mustRun, outputText } from '../kit/outcome.js'
@@ -101,7 +101,9 @@ export const debconf = defineModule({
     if (Array.isArray(given) && current?.split(', ').sort().join(', ') === given.toSorted().join(', '))
       return undefined
     if (
-      vtype === 'password' ? password === sha256(reveal(value)) : current === normalize(vtype, reveal(value))
+      vtype === 'password'
+        ? password === hash('sha256', reveal(value))
+        : current === normalize(vtype, reveal(value))
     )
       return undefined
     const shown = isSecret ? '' : value
@@ -120,8 +122,6 @@ export const debconf = defineModule({
 })
 
 const joined = (value: NonNullable<Args['value']>) => (Array.isArray(value) ? value.join(', ') : value)
-
-const sha256 = (value: string) => createHash('sha256').update(value).digest('hex')
 
 /** Normalizes a boolean answer, because debconf accepts only `true` and `false`. */
 function normalize(vtype: string | undefined, value: string): string {

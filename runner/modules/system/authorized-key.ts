@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { z } from 'zod'
 import { creation } from '../../changes.js'
 import { areSameLines, splitLines, withLf } from '../files/edit/lines.js'
@@ -165,7 +165,7 @@ export const authorizedKey = editsSharedFile({
     reader.requireLine('mode')
     const bytes = reader.rest()
     const { lines } = splitLines(decodeText(bytes))
-    return { key, file, lines, sum: createHash('sha256').update(bytes).digest('hex') }
+    return { key, file, lines, sum: hash('sha256', bytes) }
   },
   diff(args, { key, file, lines, sum }): Change<Changes> | undefined {
     if (lines === undefined)

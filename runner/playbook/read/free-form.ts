@@ -1,3 +1,4 @@
+import { sumBy } from '../../sum.js'
 import { controlEscapes } from '../../syntax/escapes.js'
 import type { MappingEntry, ScalarNode } from '../../syntax/node.js'
 import { resolvePlain } from '../../syntax/scalars.js'
@@ -52,7 +53,7 @@ const pair = new RegExp(
 export function argumentWords(node: ScalarNode): MappingEntry[] | undefined {
   const text = withoutContinuations(node)
   const words = [...text.matchAll(pair)]
-  const length = words.reduce((sum, each) => sum + each[0].length, 0)
+  const length = sumBy(words, (each) => each[0].length)
   if (words.length === 0 || text.slice(length).trim() !== '') return undefined
   return words.map(([, key, raw]) => ({ key: key!, keySpan: node.span, value: wordNode(raw!, node) }))
 }

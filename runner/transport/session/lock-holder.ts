@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { readFileSync, readlinkSync } from 'node:fs'
 import { hostname, networkInterfaces } from 'node:os'
 import type { Script } from '../transport.js'
@@ -94,7 +94,7 @@ export function releaseScript({ startedAt }: LockHolder, folder = ''): Script {
 
 /** Returns an ID that is shared by exactly those processes that can see each other's pids. */
 export function machineId(): string {
-  return createHash('sha256').update(identity()).digest('hex').slice(0, 16)
+  return hash('sha256', identity()).slice(0, 16)
 }
 
 function identity(): string {

@@ -27,7 +27,7 @@ export function openTcp(settings: Settings, timeoutMs: number, signal?: AbortSig
     const socket = connect(bindAddress === undefined ? options : { ...options, localAddress: bindAddress })
     const settle = (error?: RawError): void => {
       clearTimeout(timer)
-      signal?.removeEventListener('abort', onAbort)
+      signal?.removeEventListener('abort', interrupt)
       socket.removeListener('error', settle)
       if (error) {
         socket.on('error', () => {})
@@ -35,11 +35,11 @@ export function openTcp(settings: Settings, timeoutMs: number, signal?: AbortSig
         reject(connectError(settings, error))
       } else resolve(combineWrites(socket))
     }
-    const onAbort = (): void => settle(new ConnectError('closed', 'connecting was interrupted'))
+    const interrupt = (): void => settle(new ConnectError('closed', 'connecting was interrupted'))
     const timeout = Object.assign(new Error('timed out'), { code: 'ETIMEDOUT' })
     const timer = setTimeout(() => settle(timeout), Math.max(timeoutMs, 1))
-    if (signal?.aborted) return onAbort()
-    signal?.addEventListener('abort', onAbort, { once: true })
+    if (signal?.aborted) return interrupt()
+    signal?.addEventListener('abort', interrupt, { once: true })
     socket.once('connect', () => settle())
     socket.once('error', settle)
   })

@@ -1,14 +1,13 @@
-export type Values = Readonly<Record<string, unknown>>
+import { isMapping } from 'tsplay/kit'
 
-export const isValues = (value: unknown): value is Values =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)
+export type Values = Readonly<Record<string, unknown>>
 
 /** Merges as Helm merges its `--values`: mappings key by key, and a later list or null replaces the earlier value. */
 export const mergeValues = (base: Values, over: Values): Values =>
   Object.fromEntries(
     Object.entries({ ...base, ...over }).map(([key, value]) => {
       const [first, second] = [base[key], over[key]]
-      return [key, isValues(first) && isValues(second) ? mergeValues(first, second) : value]
+      return [key, isMapping(first) && isMapping(second) ? mergeValues(first, second) : value]
     }),
   )
 
@@ -18,7 +17,7 @@ export const valueAt = (data: unknown, path: readonly string[]): unknown =>
 /** Returns a copy of data in which `replace` has replaced each scalar. */
 export function mapScalars<T>(data: T, replace: (scalar: unknown) => unknown): T {
   if (Array.isArray(data)) return data.map((item) => mapScalars(item, replace)) as T
-  if (!isValues(data)) return (data === null || data === undefined ? data : replace(data)) as T
+  if (!isMapping(data)) return (data === null || data === undefined ? data : replace(data)) as T
   return Object.fromEntries(
     Object.entries(data).map(([key, value]) => [key, mapScalars(value, replace)]),
   ) as T

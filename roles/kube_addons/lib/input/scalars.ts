@@ -1,6 +1,6 @@
-import { parseYamlStream } from 'tsplay/kit'
+import { isMapping, parseYamlStream } from 'tsplay/kit'
 import { largeInteger } from 'tsplay/roles/kube_modules/lib/manifest.js'
-import { isValues, mergeValues, type Values } from '../chart/values.js'
+import { mergeValues, type Values } from '../chart/values.js'
 
 const integer = /^([-+]?)(0x[\da-f]+|0o?[0-7]+|0b[01]+|0|[1-9]\d*)$/i
 const float = /^[-+]?(\.\d+|\d+(\.\d*)?)(e[-+]?\d+)?$/i
@@ -54,7 +54,7 @@ export const manifestDocuments = (name: string, text: string, tags?: readonly st
     text,
     (scalar, tag, isKey) => {
       const value = scalarOf(scalar, tag)
-      if (isKey && !isValues(value)) return String(value)
+      if (isKey && !isMapping(value)) return String(value)
       return typeof value === 'bigint' ? largeInteger(value) : value
     },
     { tags },
@@ -73,7 +73,7 @@ export const valuesDocuments = (name: string, text: string): Documents =>
 export const mergeDocuments = (documents: Documents): Values =>
   documents.reduce((merged: Values, { value, place }) => {
     if (value === null) return merged
-    if (!isValues(value)) throw new Error(`${place()}: values must be a mapping`)
+    if (!isMapping(value)) throw new Error(`${place()}: values must be a mapping`)
     return mergeValues(merged, value)
   }, {})
 

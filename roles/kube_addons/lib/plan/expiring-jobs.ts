@@ -1,6 +1,5 @@
-import { didYouMean, optionText, type Problem, refusal, sha256 } from 'tsplay/kit'
+import { didYouMean, isMapping, optionText, type Problem, refusal, sha256 } from 'tsplay/kit'
 import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
-import { isValues } from '../chart/values.js'
 import { objectsOf, sourceKey } from '../input/request.js'
 import { isChart, isJob } from '../kinds.js'
 import type { Situation } from './situation.js'
@@ -14,7 +13,7 @@ export const isExpiring = (object: KubeObject): boolean => isJob(object) && type
 export const jobDigest = (job: KubeObject): string =>
   sha256(
     JSON.stringify(job, (_key, value) =>
-      isValues(value)
+      isMapping(value)
         ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)))
         : value,
     ),

@@ -1,5 +1,5 @@
-import { type Decryption, isVaulted, needsSops, placeIn } from 'tsplay/kit'
-import { isValues, scalarsOf } from '../chart/values.js'
+import { type Decryption, isMapping, isVaulted, needsSops, placeIn } from 'tsplay/kit'
+import { scalarsOf } from '../chart/values.js'
 import { withSeparators, withValues } from '../input/manifest.js'
 import { manifestDocuments } from '../input/scalars.js'
 
@@ -9,7 +9,7 @@ const storedData = (name: string, text: string): unknown[] =>
   isVaulted(text) ? [] : manifestDocuments(name, withSeparators(withValues(text))).map(({ value }) => value)
 
 const vaultText = (data: unknown): string | undefined =>
-  isValues(data) && typeof data.__ansible_vault === 'string' ? data.__ansible_vault : undefined
+  isMapping(data) && typeof data.__ansible_vault === 'string' ? data.__ansible_vault : undefined
 
 const hasVaultValue = (data: unknown): boolean =>
   typeof data === 'object' && (vaultText(data) !== undefined || Object.values(data ?? {}).some(hasVaultValue))
@@ -48,7 +48,7 @@ export function decryptText<T>(
       return value
     }
     if (Array.isArray(data)) return data.map(open)
-    return isValues(data)
+    return isMapping(data)
       ? Object.fromEntries(Object.entries(data).map(([key, value]) => [key, open(value)]))
       : data
   }

@@ -1,3 +1,4 @@
+import { amount } from '../../../host-ranges.js'
 import { deleteKey, entriesOf, hasKey, keysOf, mappingOf, setKey } from '../../../syntax/key-order.js'
 import { asKey, isEqual, keyOf } from '../values/compare.js'
 import { toText } from '../values/text.js'
@@ -176,7 +177,7 @@ export function methodOf(self: unknown, name: string): Callable | undefined {
   return (positional, named) => {
     const maxArguments = argumentCounts.findIndex((names) => names.includes(name)) + 1
     if (name !== 'format' && positional.length > maxArguments)
-      fail(`${name}() takes at most ${maxArguments} argument${maxArguments === 1 ? '' : 's'}`)
+      fail(`${name}() takes at most ${amount(maxArguments, 'argument')}`)
     if (name !== 'format' && name !== 'update') checkOptions(`${name}()`, named, namedArguments[name] ?? [])
     return method(self, positional, named)
   }

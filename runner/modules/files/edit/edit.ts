@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import type { z } from 'zod'
 import { expressionOf } from '../../../expression/javascript/regex.js'
 import { toRegex } from '../../../expression/jinja/values/regex.js'
@@ -93,7 +93,7 @@ export const editedPath = (args: TextArgs) => (args.path ?? args.dest ?? args.na
 export async function probeEdit(host: ProbeHost, args: TextArgs): Promise<FileProbeResult> {
   const probed = await probeFile(host, editRequest(editedPath(args), needsPolicyContext(args)))
   if (probed.content === undefined) return probed
-  const sha256 = createHash('sha256').update(probed.content).digest('hex')
+  const sha256 = hash('sha256', probed.content)
   return { ...probed, file: { ...probed.file, sha256 } }
 }
 

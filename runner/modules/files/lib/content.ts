@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { Readable } from 'node:stream'
 import { Secret } from '../../../secrets/secret.js'
 import type { Controller } from '../../kit/module.js'
@@ -28,7 +28,7 @@ export function contentOf(value: string | Buffer | Secret): Content {
   const bytes = Buffer.isBuffer(value) ? value : encodeText(value instanceof Secret ? value.reveal() : value)
   return {
     size: bytes.length,
-    sha256: createHash('sha256').update(bytes).digest('hex'),
+    sha256: hash('sha256', bytes),
     bytes,
     secret: value instanceof Secret,
     stream: () => Readable.from([bytes]),

@@ -1,4 +1,4 @@
-import { createHash, randomBytes } from 'node:crypto'
+import { hash, randomBytes } from 'node:crypto'
 import type { Readable } from 'node:stream'
 import { sharedFunctions } from '../../../transport/session/shared-functions.js'
 import { type ApplyHost, ModuleFailure } from '../../kit/module.js'
@@ -34,7 +34,7 @@ export async function uploadInto(
 
 /** Returns a unique temporary path for an upload into `directory`. */
 export function uploadPath(directory: string, target: string): string {
-  const path = createHash('sha256').update(target).digest('hex').slice(0, 12)
+  const path = hash('sha256', target).slice(0, 12)
   return `${directory === '/' ? '' : directory}/.tsplay.${path}-${runId}-${randomBytes(5).toString('hex')}`
 }
 

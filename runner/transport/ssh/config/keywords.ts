@@ -1,3 +1,5 @@
+import { sumBy } from '../../../sum.js'
+
 /** The value type of a supported ssh_config(5) keyword. */
 export type Kind =
   | 'text'
@@ -126,7 +128,7 @@ export function toSeconds(value: string): number | undefined {
   if (value.toLowerCase() === 'none') return 0
   if (!/^(?:\d+[smhdw]?)+$/i.test(value)) return undefined
   const parts = value.toLowerCase().matchAll(/(\d+)([smhdw]?)/g)
-  return [...parts].reduce((sum, [, number, unit]) => sum + Number(number) * (units[unit!] ?? 1), 0)
+  return sumBy([...parts], ([, number, unit]) => Number(number) * (units[unit!] ?? 1))
 }
 
 /** Validates the arguments of a keyword, and returns an error message if they are invalid. */

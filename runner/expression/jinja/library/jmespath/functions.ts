@@ -1,3 +1,4 @@
+import { sumBy } from '../../../../sum.js'
 import { contains, order } from '../../values/compare.js'
 import { fail, isMapping, numberOf, toList, toMapping, toNumber } from '../../values/values.js'
 import { dumpJson } from '../json.js'
@@ -6,8 +7,7 @@ import { dumpJson } from '../json.js'
 export type Query = (value: unknown) => unknown
 type Run = (args: readonly unknown[]) => unknown
 
-const numbers = (value: unknown): number[] => toList(value).map(toNumber)
-const sum = (value: unknown): number => numbers(value).reduce((all, each) => all + each, 0)
+const sum = (value: unknown): number => sumBy(toList(value), toNumber)
 
 /** Returns the largest (sign 1) or smallest (sign -1) item, compared by the result of `by`. */
 function extreme(sign: 1 | -1, list: unknown, by: Query = (item) => item): unknown {

@@ -1,0 +1,3 @@
+/** Adds up a number of each item. */
+export const sumBy = <T>(items: readonly T[], numberOf: (item: T) => number): number =>
+  items.reduce((sum, item) => sum + numberOf(item), 0)
