@@ -20,16 +20,7 @@ export function languageIn(text: string): 'javascript' | 'jinja' | undefined {
 export const markedLanguage = ({ text }: SourceFile): 'javascript' | 'jinja' | undefined =>
   /^# tsplay: (javascript|jinja)\s*$/m.exec(text)?.[1] as 'javascript' | 'jinja' | undefined
 
-/** The Jinja files that JavaScript could run too. Earlier releases read them as JavaScript. */
-const guessedFiles = new WeakSet<SourceFile>()
-
-export function markGuessed(file: SourceFile): void {
-  guessedFiles.add(file)
-}
-
-export const isGuessed = (file: SourceFile): boolean => guessedFiles.has(file)
-
-export const javascriptHint = `For JavaScript, add the line '# tsplay: javascript' to the file; '# tsplay: jinja' ends this warning`
+export const languageHint = `to choose the language, add the line '# tsplay: jinja' or '# tsplay: javascript' to this file`
 
 const mayBeAnsibleCache = new WeakMap<SourceFile, boolean>()
 

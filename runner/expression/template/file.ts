@@ -34,12 +34,6 @@ export function compileTemplate(
   })
 }
 
-/** Returns the variables of a template as EJS. Undefined if it is invalid, or has the constants of ERB or JSP. */
-export function ejsNames(file: SourceFile, files: Files): ReadonlySet<string> | undefined {
-  const names = compileFile(file, () => undefined, files, dirname(file.path), [file.path])?.names
-  return names && [...names].every((name) => !/^[A-Z]/.test(name)) ? names : undefined
-}
-
 /**
  * Whether a template file uses Jinja. In a Jinja task, all templates do, except `.ejs` files without Jinja tags. In other
  * tasks, `.j2` files do, unless they contain EJS tags and no valid Jinja tags.

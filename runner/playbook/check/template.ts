@@ -1,20 +1,15 @@
 import { basename, resolve } from 'node:path'
 import { downgradeToWarnings, type Report } from '../../errors.js'
 import { type Compiled, compileTemplate } from '../../expression/index.js'
-import {
-  isGuessed,
-  isJinja,
-  javascriptHint,
-  markedLanguage,
-  markJinja,
-  mayBeAnsible,
-} from '../../expression/language.js'
-import { ejsNames, isJinjaTemplate } from '../../expression/template/file.js'
+import { compileJinjaFile } from '../../expression/jinja/compile.js'
+import { findJinja } from '../../expression/jinja/find.js'
+import { isJinja, languageHint, markJinja } from '../../expression/language.js'
+import { isJinjaTemplate } from '../../expression/template/file.js'
 import type { SourceFile } from '../../source.js'
 import type { Files } from '../../syntax/files.js'
 import { dialectOf } from '../dialect.js'
 import type { Task } from '../plays.js'
-import { hasValidJinja } from '../read/language/templates.js'
+import { lacksSign } from '../read/language.js'
 import { searchFolders } from '../read/search.js'
 
 /** Compiles a task's template and reports its errors. Returns undefined unless `src` is constant and the file exists. */
@@ -33,8 +28,7 @@ export function templateOf(
     .map((dir) => resolve(dir, src))
     .find((candidate) => files.isFile(candidate))
   const file = path === undefined ? undefined : files.read(path)
-  if (file) checkOtherTags(file, task, files, report)
-  if (file) checkJinjaTags(file, task, report)
+  if (file && lacksSign(task.span.file)) checkOtherTags(file, task, report)
   if (!file || !dialectOf(task.span).rendersFilesAsJinja)
     return file && compileTemplate(file, report, { files })
   // Ansible reads a template only when a host reaches its task.
@@ -43,34 +37,19 @@ export function templateOf(
   return compileTemplate(file, mayBeSkipped ? downgradeToWarnings(report) : report, { files })
 }
 
-/** Warns if Jinja could render the tags of a template that is read as EJS, and nothing declares that language. */
-function checkJinjaTags(file: SourceFile, { span, isShipped }: Task, report: Report): void {
-  if (isShipped || markedLanguage(span.file) || isJinjaTemplate(file, isJinja(span.file))) return
-  if ((file.path.endsWith('.ejs') && !mayBeAnsible(span.file)) || !hasValidJinja(file)) return
-  report({
-    code: 'template',
-    severity: 'warning',
-    message: `the tags of Jinja in ${basename(file.path)} are kept as text, because the template is read as EJS`,
-    span,
-    hint: `For Jinja, name the template *.j2. The line '# tsplay: javascript' in this file ends this warning`,
-  })
+/** Refuses a template with tags of another language than that of its task, which no expression shows. */
+function checkOtherTags(file: SourceFile, task: Task, report: Report): void {
+  const tags = otherTagsIn(file, task)
+  if (!tags) return
+  const message = `the template ${basename(file.path)} has ${tags}, and no expression in this file shows its language`
+  report({ code: 'template', message, span: task.span, hint: languageHint })
 }
 
-/** Warns if EJS could render the tags of a template that is read as Jinja. */
-function checkOtherTags(file: SourceFile, { span }: Task, files: Files, report: Report): void {
-  const start = file.text.indexOf('<%')
-  if (start < 0 || markedLanguage(span.file) === 'jinja' || !isJinjaTemplate(file, isJinja(span.file))) return
-  // Among files that are certainly Ansible's, only the name suggests that the tags are not for another program.
-  const isAnsible = isJinja(span.file) && !isGuessed(span.file)
-  if ((isAnsible && file.path.endsWith('.j2')) || !ejsNames(file, files)) return
-  const mustRename = isAnsible || file.path.endsWith('.j2')
-  report({
-    code: 'template',
-    severity: 'warning',
-    message: `<% %> in ${basename(file.path)} is kept as text, because the template is read as Jinja`,
-    span,
-    hint: [mustRename && 'For EJS, name the template *.ejs', isJinja(span.file) && javascriptHint]
-      .filter(Boolean)
-      .join('. '),
-  })
+function otherTagsIn(file: SourceFile, { span, role }: Task): string | undefined {
+  const hasEjs = file.text.includes('<%')
+  if (isJinja(span.file)) return hasEjs ? '<% %>' : undefined
+  if (hasEjs && file.path.endsWith('.ejs')) return undefined
+  // A *.j2 is rendered in either language, but the role around it may be Ansible's.
+  if (file.path.endsWith('.j2') && !span.file.path.startsWith(`${role?.path}/`)) return undefined
+  return findJinja(file.text) && compileJinjaFile(file, () => undefined) ? '{{ }}' : undefined
 }

@@ -11,7 +11,6 @@ import { isNull } from '../../syntax/read.js'
 import type { Layer } from '../../vars/layers.js'
 import { dialectOf } from '../dialect.js'
 import type { Handler, Keywords, PlanNode, PlayDefaults, RoleInfo } from '../plays.js'
-import { withComparison } from './language/differences.js'
 import type { RoleUse } from './role/layers.js'
 import type { SharedParts } from './role/types.js'
 
@@ -158,10 +157,8 @@ export function readExpression(node: Node, reader: Reader, isCondition = false):
     return undefined
   }
   const text = typeof node.value === 'string' ? node.value : node.raw
-  if (dialectOf(node.span).hasJinjaSyntax) {
-    const compiled = compileJinjaExpression(text, node.span, reader.report, { isCondition })
-    return compiled && isCondition ? withComparison(compiled, text, node) : compiled
-  }
+  if (dialectOf(node.span).hasJinjaSyntax)
+    return compileJinjaExpression(text, node.span, reader.report, { isCondition })
   const tag = /^\s*<%=([\s\S]*)%>\s*$/.exec(text)
   if (tag) {
     reader.report({

@@ -65,11 +65,7 @@ export function readTaskFile(path: string, span: Span, context: ParseContext, re
   const isRoleFile = ['tasks', 'handlers'].some((folder) =>
     path.startsWith(`${context.role?.path}/${folder}/`),
   )
-  if (!isRoleFile)
-    detectFileLanguage(file, reader, {
-      file: span.file,
-      folders: [context.role?.path ?? [], context.playbookDir].flat(),
-    })
+  if (!isRoleFile) detectFileLanguage(file, reader, span.file)
   else if (context.role!.dialect.hasJinjaSyntax) markJinja(file)
   const node = parseYaml(file, reader.report)
   return node

@@ -1,5 +1,5 @@
 import { type Data, Dice } from '../dice.js'
-import { type Project, toYaml } from '../project.js'
+import type { Project } from '../project.js'
 
 /** Stands for the directory of the project, so that a path needs no tag. A tag would give the language away. */
 export const here = '/PROJECT'
@@ -200,13 +200,3 @@ export function generateOwn(seed: number): Project {
   }
   return { files: { ...files, 'inventory.yml': inventory, 'site.yml': [play] } }
 }
-
-/** Returns the project with the line that selects JavaScript in each playbook and task file. */
-export const withMarkers = ({ files }: Project): Project => ({
-  files: Object.fromEntries(
-    Object.entries(files).map(([path, content]) => [
-      path,
-      Array.isArray(content) ? `# tsplay: javascript\n${toYaml(content)}` : content,
-    ]),
-  ),
-})

@@ -374,12 +374,10 @@ describe('a playbook with the syntax of both languages', () => {
     )
 
   it.each([
-    ['debug', '{{ 3 }}', 'h1: <%= 1 + 1 %>', /kept as text, because \S+play.yaml:6:21 is Jinja/],
-    ['ansible.builtin.debug', '3', 'h1: 2', /evaluated as JavaScript, although \S+play.yaml:5:7 looks like/],
-  ])('reports the chosen language for %s and %s', async (module, other, shown, reason) => {
-    const ran = await run('', module, other)
-    expect(ran.messages).toEqual([shown, 'h1: 3'])
-    expect(ran.stderr).toMatch(reason)
+    ['debug', '{{ 3 }}', 'h1: <%= 1 + 1 %>'],
+    ['ansible.builtin.debug', '3', 'h1: 2'],
+  ])('chooses a language for %s and %s', async (module, other, shown) => {
+    expect(await run('', module, other)).toMatchObject({ stderr: '', messages: [shown, 'h1: 3'] })
   })
 
   it.each([

@@ -84,13 +84,13 @@ export const metaFields = [
 ]
 
 function readShared(key: string, path: string, span: Span, outer: Reader, from: RoleFiles): SharedParts {
-  const dialect = detectRoleLanguage(path, outer, span.file) ? dialects.jinja : dialects.javascript
   let isClean = true
   const report: Report = (diagnostic) => {
     isClean = false
     outer.report(diagnostic)
   }
   const reader = { ...outer, report }
+  const dialect = detectRoleLanguage(path, reader, span.file) ? dialects.jinja : dialects.javascript
   const meta = metaOf(path, reader)
   if (meta) checkFields(meta, metaFields, "a role's meta", reader)
   const duplicates = meta && nodeOf(meta, 'allow_duplicates')
