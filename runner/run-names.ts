@@ -22,8 +22,6 @@ export const playbookVariables = {
   phase: 'tsplay_phase',
   /** The secret for the digests of a saved plan. */
   planKey: 'tsplay_plan_key',
-  /** Whether read-only tasks may reuse their results from the check. */
-  reusesCheck: 'tsplay_reuses_check',
   /** An action and its subjects, such as `[restart, web-1]`. */
   step: 'tsplay_step',
   /** The topic of a task, by which an outline covers it. */

@@ -43,7 +43,6 @@ export function createRun(plan: Plan, options: AppOptions, context: ProcessConte
       diff: options.diff,
       failOnChange: options.failOnChange,
       locksFirst: options.locksFirst,
-      checkedProbes: options.noPrefetch ? undefined : options.checkedProbes,
       predicts: options.check && options.review !== undefined,
       forks: options.forks,
       limit: options.limit,

@@ -17,7 +17,6 @@ import type { Progress } from './resume/progress.js'
 import type { LiveInventory } from './run-inventory.js'
 import type { Shard } from './shard/split.js'
 import type { Appliers } from './task/applier.js'
-import type { CheckedProbes } from './task/checked-probes.js'
 
 /** The options of a run, from the command line and the configuration. */
 export interface RunOptions {
@@ -33,8 +32,6 @@ export interface RunOptions {
   readonly shard?: Shard | undefined
   /** Whether a host is locked before its first task, not before its first change. */
   readonly locksFirst?: boolean | undefined
-  /** A run in check mode stores probe results here, and a real run takes them. */
-  readonly checkedProbes?: CheckedProbes | undefined
   /** Whether the events have the predicted changes. */
   readonly predicts?: boolean | undefined
   readonly isInPod?: boolean | undefined

@@ -1,5 +1,5 @@
-import { isMapping, parseLimitedJson } from '../json.js'
 // Translates Terraform or OpenTofu outputs or state into the output format of an inventory program.
+import { isMapping, parseLimitedJson } from '../json.js'
 
 export type Json = Readonly<Record<string, unknown>>
 

@@ -12,7 +12,6 @@
   any_errors_fatal: true
   vars:
     kube_refused: "<%= vars.kube_refuses ?? 'all' %>"
-    tsplay_reuses_check: true
   roles: [kube_survey]
   tasks:
     - name: Keep earlier backups and kubeconfigs out of git

@@ -1,7 +1,6 @@
 import { resolve } from 'node:path'
 import type { parseArgs } from 'node:util'
 import { shardName } from '../../engine/shard/split.js'
-import type { CheckedProbes } from '../../engine/task/checked-probes.js'
 import type { Diagnostic } from '../../errors.js'
 import { InputError } from '../../errors.js'
 import { type AnsibleSettings, noSettings } from './ansible-settings.js'
@@ -67,8 +66,6 @@ export interface AppOptions extends Omit<RunFields, OptionalField>, Partial<Pick
   readonly isInteractive?: boolean | undefined
   /** Locks each host before its first task, also in check mode. */
   readonly locksFirst?: boolean | undefined
-  /** Shared by the check under the locks and the real run. */
-  readonly checkedProbes?: CheckedProbes | undefined
   /** Warnings about the options, such as `-e` values that YAML may have parsed differently than intended. */
   readonly warnings: readonly Diagnostic[]
 }

@@ -1,6 +1,5 @@
 import { dirname, resolve } from 'node:path'
 import { existsSync, statSync } from '../../disk.js'
-import { createCheckedProbes } from '../../engine/task/checked-probes.js'
 import { usage } from '../../errors.js'
 import { type ExitCode, exitCodes } from '../../exit-codes.js'
 import { createBriefReporter } from '../../report/brief.js'
@@ -107,19 +106,16 @@ export async function runReviewed(
   const { review, planFile } = options
   if (review === 'show') return show(loaded, options, context)
   const saved = planFile === undefined ? undefined : readPlan(resolve(context.cwd, planFile))
-  const sharing = { ...options, checkedProbes: createCheckedProbes() }
-  const shown = await predict(loaded, review === 'yes' ? { ...sharing, locksFirst: true } : options, context)
+  const shown = await predict(loaded, review === 'yes' ? { ...options, locksFirst: true } : options, context)
   // A playbook that has come as far as naming its confirmation goes on without the unreachable hosts.
   const goesOn = shown.confirmation !== undefined && shown.exitCode === exitCodes.unreachable
   if (shown.exitCode !== exitCodes.ok && !goesOn) return shown.exitCode
   const differences = saved ? differencesOf(saved, fingerprintOf(shown, options, context.cwd)) : []
   if (differences.length > 0) return stop(context, staleText(planFile!, differences))
   if (!shown.hasChanges) return exitCodes.ok
-  const exitCode = review === 'ask' ? await confirm(loaded, sharing, context, shown) : exitCodes.ok
+  const exitCode = review === 'ask' ? await confirm(loaded, options, context, shown) : exitCodes.ok
   if (exitCode !== exitCodes.ok) return exitCode
   const extraVars = new Map([...options.extraVars, [engineVariables.approved, shown.summaries]])
   if (shown.confirmation !== undefined) extraVars.set('confirm', shown.confirmation)
-  // Drains, restarts and removals are steps. They are planned from a new survey.
-  const real = { ...(shown.plan.steps.length > 0 ? options : sharing), extraVars }
-  return loaded.run(real, { ...context, reviewed: reviewedIn(shown) })
+  return loaded.run({ ...options, extraVars }, { ...context, reviewed: reviewedIn(shown) })
 }

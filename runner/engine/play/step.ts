@@ -126,8 +126,6 @@ export function createStepper(run: Run, batch: Batch, controllers: ControllerFac
       )
     const outcome = await running
     prefetcher.finished(task, outcome)
-    // In check mode, commands that only read are applied too.
-    if (run.options.check ? outcome.hasRealChange : outcome.applied) run.options.checkedProbes?.discard()
     return concludeTask(run, batch, step, task, host, info, outcome, before)
   }
 

@@ -17,7 +17,6 @@ import { formatPosition } from '../../source.js'
 import { ConnectError } from '../../transport/transport.js'
 import type { Applier } from './applier.js'
 import { backgroundOf, inBackground, withAsyncLimit } from './background.js'
-import { allowsReuse } from './checked-probes.js'
 import { openHost } from './connect.js'
 import { runControl } from './control.js'
 import { namesOf, writtenNames } from './files.js'
@@ -67,11 +66,7 @@ export async function beginItem(context: TaskRun, scope: Scope, label: string | 
       dialectOf({ file }).convertsArguments,
     )
     const controller = watchController(effective, context.controllerFor(scope))
-    const probe = (): Promise<Planned> => planModule(action.module, args, host, controller)
-    const { checkedProbes, check } = context.run.options
-    const found = await (checkedProbes && action.module.neverChanges && allowsReuse(scope)
-      ? checkedProbes[check ? 'record' : 'take'](probeKey(context, host, args), probe)
-      : probe())
+    const found = await planModule(action.module, args, host, controller)
     const foregroundApplier = context.run.appliers.for(effective.checkMode, context.task)
     const applier =
       foregroundApplier && background
@@ -85,10 +80,6 @@ export async function beginItem(context: TaskRun, scope: Scope, label: string | 
     return finishedAttempt({ ...failedItem(label, error), applied: false, unevaluated, effective }, true)
   }
 }
-
-/** Identifies a probe across runs of the same plan. */
-const probeKey = ({ task: { span }, host }: TaskRun, target: ApplyHost, args: unknown): string =>
-  JSON.stringify([span.file.path, span.start, host.name, target.name, target.user, args])
 
 /** Runs `beginItem` in advance. If the item needs an impure call, the attempt is marked as failed so that it is redone. */
 export async function prefetchItem(

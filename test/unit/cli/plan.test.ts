@@ -1,6 +1,6 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { afterEach, describe, expect, it, vi } from 'vitest'
 import { planMarkdown } from '../../../runner/app/plan/text.js'
 import { runApp } from '../../../runner/app/run.js'
 import { playbookRun } from '../../../runner/cli/commands/playbook.js'
@@ -80,28 +80,15 @@ it('a step alone is applied, and the run names it', async () => {
   )
 })
 
-describe('the real run', () => {
-  const read = (vars = '{ tsplay_reuses_check: true }') =>
-    `- { inspect: { script: 'echo >>DIR/reads; cat DIR/value' }, vars: ${vars}, run_once: true, register: found }\n`
-  const write = '- copy: { content: <%= found.stdout %>, dest: DIR/copy }\n'
-  const step = "- set_summary: { title: Plan, lines: [], outline: { steps: ['restart a'] } }\n"
-  const edit = '- copy: { content: new, dest: DIR/value }\n'
-
-  it.each([
-    ['reuses a probe of the check', read() + write, [], 1, 'old'],
-    ['has the same result with --no-prefetch', read() + write, ['--no-prefetch'], 2, 'old'],
-    ['repeats the probe without tsplay_reuses_check', read('{}') + write, [], 2, 'old'],
-    ['repeats the probe if the plan has a step', read() + write + step, [], 2, 'old'],
-    ['repeats the probe after a change', edit + read() + write, [], 2, 'new'],
-  ])('%s', async (_title, tasks, words, reads, copied) => {
-    const host = temporaryFolder({ value: 'old' })
-    // A slow machine must not let the result expire.
-    const clock = vi.spyOn(performance, 'now').mockReturnValue(0)
-    onTestFinished(() => clock.mockRestore())
-    const { code } = await tsplay(project(tasks.replaceAll('DIR', host)), 'apply', '--yes', ...words)
-    const text = (name: string) => readFileSync(join(host, name), 'utf8')
-    expect([code, text('reads').length, text('copy')]).toEqual([0, reads, copied])
-  })
+it('the real run reads the host again', async () => {
+  const host = temporaryFolder({ value: 'old' })
+  const cwd =
+    project(`- { inspect: { script: 'echo >>${host}/reads; cat ${host}/value' }, run_once: true, register: found }
+- copy: { content: <%= found.stdout %>, dest: ${host}/copy }
+`)
+  const { code } = await tsplay(cwd, 'apply', '--yes')
+  const text = (name: string) => readFileSync(join(host, name), 'utf8')
+  expect([code, text('reads').length, text('copy')]).toEqual([0, 2, 'old'])
 })
 
 it('a failed check saves no plan', async () => {

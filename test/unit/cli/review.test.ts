@@ -136,10 +136,6 @@ describe('the real run', () => {
       ...confirmed,
     })
   })
-
-  it('reads the hosts again for its steps', async () => {
-    expect((await review({})).real[0]).not.toHaveProperty('checkedProbes')
-  })
 })
 
 describe('--plan', () => {
