@@ -61,9 +61,11 @@ jobs:
           fetch-depth: 0
       - name: Build the last release
         if: contains(matrix.needs, 'earlier')
+        env:
+          LAST_RELEASE: b3306fed
         run: |
           git clone . "$RUNNER_TEMP/earlier"
-          git -C "$RUNNER_TEMP/earlier" checkout "$(sed -n "s/^export const lastRelease = '\(.*\)'/\1/p" test/support/releases.ts)"
+          git -C "$RUNNER_TEMP/earlier" checkout "$LAST_RELEASE"
           sh "$RUNNER_TEMP/earlier/scripts/setup.sh"
           echo "TSPLAY_REAL_EARLIER=$RUNNER_TEMP/earlier" >>"$GITHUB_ENV"
       - uses: opentofu/setup-opentofu@v1

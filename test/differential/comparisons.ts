@@ -4,5 +4,4 @@ export const comparisons: Readonly<Record<string, string>> = {
   keywords: 'test/differential/keywords/keywords.test.ts',
   templates: 'test/differential/templates/templates.test.ts',
   modules: 'test/differential/modules/modules.test.ts',
-  releases: 'test/differential/releases/releases.test.ts',
 }

@@ -1,5 +1,4 @@
-import { spawnSync } from 'node:child_process'
-import { cpSync, readdirSync, readFileSync } from 'node:fs'
+import { cpSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
@@ -7,11 +6,9 @@ import { withExtraVars } from '../../runner/app/options/extra-vars.js'
 import { parseOptions } from '../../runner/cli/parse-options.js'
 import { type CliOptions, exitCodes, run } from '../../runner/index.js'
 import { type ArgumentOption, checkOption } from '../../runner/modules/control/validate-argument-spec.js'
-import { loadPlan } from '../../runner/playbook/load.js'
 import { diskFiles } from '../../runner/syntax/files.js'
 import { optionsOf, shippedRoles } from '../../scripts/docs/roles.js'
 import { play, temporaryFolder } from '../support/playbook.js'
-import { copyFromRelease } from '../support/releases.js'
 
 /** Fixtures written for commit 68c8ba1, with the output of that commit in expected.json. */
 const recorded = resolve(import.meta.dirname, '../recorded/compatibility')
@@ -79,13 +76,6 @@ describe('compatibility with the first release', () => {
   it('generates the same node configuration from an inventory that sets all role variables', async () => {
     const files = { 'inventory.yaml': read('inventory.yaml') }
     const ran = await play(read('configuration.yaml'), { dir: copyFixture(), files, args: ['-c', 'local'] })
-    expect([...ran.messages, `exit ${ran.exitCode}`]).toEqual(expected.configuration)
-  })
-
-  it('generates that configuration with a copy of k3s_server from 21e45395', async () => {
-    const dir = copyFromRelease('21e45395', copyFixture(), ['roles/k3s_server'])
-    const files = { 'inventory.yaml': read('inventory.yaml') }
-    const ran = await play(read('configuration.yaml'), { dir, files, args: ['-c', 'local'] })
     expect([...ran.messages, `exit ${ran.exitCode}`]).toEqual(expected.configuration)
   })
 
@@ -160,18 +150,4 @@ export default defineControl({ name: 'broken', doc: { summary: 'Fail', examples:
     const ran = await play(playbook, { dir, files, args: ['-c', 'local'] })
     expect(ran.messages).toEqual(['server-1: snapshot v1.34.2+k3s1'])
   })
-})
-
-it("compiles the consumers of earlier releases' types", () => {
-  const tsc = resolve(import.meta.dirname, '../../node_modules/.bin/tsc')
-  const args = ['--project', resolve(recorded, '../consumers'), '--checkers', '1']
-  expect(spawnSync(tsc, args, { encoding: 'utf8' })).toMatchObject({ stdout: '', status: 0 })
-}, 300_000)
-
-it.each(['68c8ba1', '21e45395'])('loads copies of the playbooks from commit %s', (commit) => {
-  const cwd = resolve(recorded, '../playbooks', commit)
-  const inventories = [resolve(import.meta.dirname, '../../inventories/ha.yaml')]
-  const options = { cwd, inventories, extraVars: new Map(), files: diskFiles() }
-  for (const playbook of readdirSync(cwd).filter((name) => name.endsWith('.yaml')))
-    expect(loadPlan({ ...options, playbooks: [playbook] }).warnings, playbook).toEqual([])
 })

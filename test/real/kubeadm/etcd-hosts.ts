@@ -1,12 +1,14 @@
 import assert from 'node:assert/strict'
 import { join } from 'node:path'
+import { k3sHosts } from '../../lab/k3s/hosts.js'
 import { arch } from '../../lab/kubeadm/images.js'
 import { etcdTag } from '../../lab/kubeadm/releases.js'
 import { runOrThrow } from '../../lab/run.js'
+import { readStored } from '../../support/stored.js'
 import type { Cluster } from '../driver/cluster.js'
 import { tsplayApply } from '../shared/apply.js'
 import { latestBackup } from '../shared/backups.js'
-import { readPlan } from '../shared/plan.js'
+import { readPlan, stepsIn } from '../shared/plan.js'
 import { readStatus } from '../shared/status.js'
 import { check, create, reset } from './daily.js'
 import { serve } from './repository.js'
@@ -95,6 +97,16 @@ export async function etcdReplace(cluster: Cluster): Promise<void> {
   }
   setEtcd(cluster, later)
   await expectMembers(cluster, later)
+}
+
+/** A member with the record of an interrupted run is not rebooted again. */
+export async function etcdRebooted(cluster: Cluster): Promise<void> {
+  const [host, file] = ['agent-3', '/etc/tsplay-etcd/rebooted']
+  const BOOT = await cluster.sh(host, 'cat /proc/sys/kernel/random/boot_id')
+  k3sHosts(cluster.lab).write(host, file, readStored('etcd-rebooted', { BOOT }))
+  const plan = await readPlan(cluster, 'reboot', 'with_etcd=true', `--limit=${host}`)
+  assert.deepEqual(stepsIn(plan, 'wait', 'reboot'), [`wait ${host}`])
+  await cluster.sh(host, `rm ${file}`)
 }
 
 /** Reboots the members one after another. */

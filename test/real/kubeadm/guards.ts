@@ -2,8 +2,10 @@ import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
 import { appendFileSync, cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { unpackStored } from '../../support/stored.js'
 import type { Cluster } from '../driver/cluster.js'
 import { latestBackup } from '../shared/backups.js'
+import { readPlan, stepsIn } from '../shared/plan.js'
 
 /** Returns a copy of the latest backup with another manifest, and matching checksums. */
 function editedBackup(cluster: Cluster, changes: object): string {
@@ -39,4 +41,11 @@ export async function wrongBackups(cluster: Cluster): Promise<void> {
   for (const [reason, backup] of refused)
     await cluster.refuses(reason, 'restore', `backup=${backup}`, `confirm=${cluster.vars.cluster_context}`)
   assert.equal(await pids(), before)
+}
+
+/** A backup of 0.3.0 passes all checks of a restore. */
+export async function storedBackup(cluster: Cluster): Promise<void> {
+  const backup = unpackStored('kubeadm-backup.tar.gz', mkdtempSync(join(cluster.dir, 'stored-')))
+  const plan = await readPlan(cluster, 'restore', `backup=${backup}`)
+  assert.deepEqual(stepsIn(plan, 'restore'), ['restore server-1'])
 }

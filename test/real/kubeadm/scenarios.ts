@@ -6,6 +6,7 @@ import { kubeadmLosses } from '../losses/scenario.js'
 import { packets } from '../network/packets.js'
 import { objectsScenario } from '../objects/scenario.js'
 import { offsiteScenario } from '../offsite/scenario.js'
+import * as recordedPlans from '../plans/steps.js'
 import { earlierSteps } from '../shared/earlier.js'
 import { sharedSteps } from '../shared/steps.js'
 import * as adoption from './adoption.js'
@@ -16,7 +17,7 @@ import * as effects from './effects.js'
 import * as etcdHosts from './etcd-hosts.js'
 import * as externalCa from './external-ca.js'
 import * as failures from './failures.js'
-import { wrongBackups } from './guards.js'
+import { storedBackup, wrongBackups } from './guards.js'
 import { checkHealth } from './health.js'
 import { patch } from './patch.js'
 import { plain } from './plain.js'
@@ -33,6 +34,7 @@ import * as unfinished from './unfinished.js'
 const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
   ...{ check, create, again, plan, verify, scale, reset, prepare, shards, abandoned, plain, registry, patch },
   wrongBackups,
+  storedBackup,
   packets,
   ubuntu,
   resolvers,
@@ -49,6 +51,7 @@ const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
   ...failures,
   ...sources,
   ...unfinished,
+  ...recordedPlans,
   ...sharedSteps,
 }
 
@@ -61,7 +64,7 @@ interface Outline {
 
 /** The steps that leave the canaries as they are, check them themselves, or leave no whole cluster. */
 const withoutCanaries =
-  'authorities person prepare shards check again plan verify verifyInTerminal packets wrongBackups backup reset etcdReset resetWithoutApi release cutAgent withoutAgent random'.split(
+  'authorities person prepare shards check again plan verify verifyInTerminal packets wrongBackups storedBackup backup reset etcdReset resetWithoutApi release cutAgent withoutAgent random'.split(
     ' ',
   )
 const ClusterOfRun = options.plans ? PlannedCluster : Cluster
@@ -97,7 +100,7 @@ const effectsScenario: Scenario<Cluster> = {
 export const kubeadmScenarios = {
   'kubeadm-daily': scenarioOf({
     servers: 1,
-    steps: 'check create again plan verifyInTerminal packets person wrongBackups scale restartingApi reset',
+    steps: 'check create again plan verifyInTerminal packets person wrongBackups storedBackup scale restartingApi reset',
   }),
   'kubeadm-shards': scenarioOf({ servers: 1, steps: 'prepare create shards reset' }),
   'kubeadm-single': scenarioOf({
@@ -131,7 +134,7 @@ export const kubeadmScenarios = {
     servers: 1,
     spares: 4,
     steps:
-      'etcdCreate again etcdReplace etcdReboot etcdRepair etcdRenew backup restore etcdLost etcdServer etcdReset',
+      'etcdCreate again etcdReplace etcdRebooted etcdReboot etcdRepair etcdRenew backup restore etcdLost etcdServer etcdReset',
   }),
   'kubeadm-random': scenarioOf({ servers: 1, steps: 'create random' }),
   'kubeadm-ubuntu': scenarioOf({

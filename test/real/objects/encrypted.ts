@@ -8,6 +8,7 @@ import { charts } from './charts.js'
 import { manifests, patiently } from './manifests.js'
 import { hook, map, object } from './samples.js'
 import { documents, type Site } from './site.js'
+import { loadObjects, ofDistribution } from './stored.js'
 import { vaulted, vaultPassword, vaultValue } from './vault.js'
 
 /** Gives the site a vault password and a key of age. Returns a function that encrypts with the real sops. */
@@ -143,10 +144,7 @@ async function encryptedFiles(site: Site): Promise<void> {
 }
 
 /** 0.7.0 has deployed a `!vault` value as its ciphertext. */
-export async function migrateCiphertext(
-  site: Site,
-  applyFormer: (vars: object) => Promise<unknown>,
-): Promise<void> {
+export async function migrateCiphertext(site: Site): Promise<void> {
   useKeys(site)
   const manifest = documents(secret('tagged', 'WORD')).replace('"WORD"', vaultValue('PLANTED-f'))
   const vars = {
@@ -156,7 +154,8 @@ export async function migrateCiphertext(
     ...manifests(site.write('tagged.yaml', manifest)),
   }
   const passwords = () => Promise.all(['tagged', 'earlier-vault'].map((name) => passwordOf(site, name)))
-  await applyFormer(vars)
+  await loadObjects(site, ofDistribution(site, 'ciphertext'))
+  site.request(vars)
   expect(await passwords()).toEqual(Array(2).fill(expect.stringContaining('$ANSIBLE_VAULT')))
   expect(await site.run(0, ['apply', '--yes'])).toMatch(/data\.password.*values\.word.*has the ciphertext/)
   expect([await passwords(), await site.helmRuns('earlier-vault')]).toEqual([['PLANTED-f', 'PLANTED-g'], 2])

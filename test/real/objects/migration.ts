@@ -1,35 +1,16 @@
-import { mkdirSync } from 'node:fs'
+/** Runs on the objects and records that earlier releases have left. */
 import { join } from 'node:path'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { expect } from 'vitest'
-import { copyFromRelease } from '../../support/releases.js'
+import { charts } from './charts.js'
 import { manifests, patiently } from './manifests.js'
+import { publish } from './repository.js'
 import { driver, map } from './samples.js'
 import type { Site } from './site.js'
+import { loadObjects, ofDistribution } from './stored.js'
 
-/** Returns a directory with paths of an earlier version. The default is 0.5.0, which writes format 1 of the record. */
-export function formerProject(site: Site, paths: readonly string[], commit = '2eb7145b'): string {
-  const dir = join(site.place.dir, commit)
-  mkdirSync(dir, { recursive: true })
-  return copyFromRelease(commit, dir, paths)
-}
-
-/** @param applyFormer applies the variables with the roles of 0.5.0 */
-export async function migrateObjects(
-  site: Site,
-  applyFormer: (vars: object) => Promise<unknown>,
-): Promise<void> {
-  await site.create(map('older'))
-  // Creation times have whole seconds.
-  await sleep(1000)
-  const [uid] = await site.uids('cm/older')
-  const owned = map('owned', '1', {
-    ownerReferences: [{ apiVersion: 'v1', kind: 'ConfigMap', name: 'older', uid }],
-  })
-  const system = map('coredns', '1', { namespace: 'kube-system' })
-  await applyFormer(
-    manifests(map('older'), owned, system, map('of-flux'), map('dropped'), map('later'), driver('former')),
-  )
+/** `older` has existed before the record, and `owned` belongs to it. */
+export async function migrateObjects(site: Site): Promise<void> {
+  await loadObjects(site, 'objects-format-1.json')
   await site.kubectl('label cm of-flux kustomize.toolkit.fluxcd.io/name=apps')
   expect((await site.get('cm/tsplay-addons -n kube-system')).data.objects).toContain(
     'v1 ConfigMap default/older',
@@ -46,4 +27,19 @@ export async function migrateObjects(
   await expect.poll(() => site.uids('cm/later csidriver/former'), patiently).toEqual([])
   expect(await site.uids('cm/older cm/owned cm/of-flux')).toHaveLength(3)
   expect(await site.uids('cm/coredns -n kube-system')).toHaveLength(1)
+}
+
+/** A chart without a version keeps the installed one when it gets its failure policy. */
+export async function migrateChart(site: Site): Promise<void> {
+  const vars = charts(
+    site.chart('former', [map('former', 'CHART_VERSION')], site.place.isK3s ? { version: undefined } : {}),
+  )
+  await loadObjects(site, ofDistribution(site, 'chart-format-1'))
+  await expect.poll(() => site.uids('cm/former'), patiently).toHaveLength(1)
+  await publish(join(site.place.dir, 'repository'), '2.0.0')
+  expect((await site.apply(vars)).includes('Helm runs once')).toBe(site.place.isK3s)
+  await site.expectEmptyPlan()
+  expect((await site.get('cm/former')).data.value).toBe('1.0.0')
+  await site.apply({})
+  expect(await site.uids('cm/former')).toEqual([])
 }

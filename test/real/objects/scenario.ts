@@ -22,43 +22,19 @@ import { interruptedCharts } from './interruptions.js'
 import { k3sCases } from './k3s.js'
 import { loginCases } from './logins.js'
 import { manifestCases, patiently } from './manifests.js'
-import { formerProject, migrateObjects } from './migration.js'
+import { migrateChart, migrateObjects } from './migration.js'
 import { operatorCases } from './operators.js'
 import { randomEdits } from './random.js'
-import { publish, startRepository } from './repository.js'
+import { startRepository } from './repository.js'
 import { claim, map } from './samples.js'
 import { podLimit, savedPlan } from './saved-plan.js'
 import { migrateJobs, secondPlanCases } from './second-plan.js'
 import { Site } from './site.js'
 import { waitCases } from './waits.js'
 
-function applyFormer(site: Site, vars: object, commit?: string): Promise<string> {
-  site.request(vars)
-  return site.run(0, ['playbooks/apply.yaml'], formerProject(site, ['playbooks', 'roles'], commit))
-}
-
-/** A chart without a version keeps the installed one when it gets its failure policy. */
-async function migrateChart(site: Site): Promise<void> {
-  const vars = charts(
-    site.chart('former', [map('former', 'CHART_VERSION')], site.place.isK3s ? { version: undefined } : {}),
-  )
-  await applyFormer(site, vars)
-  await expect.poll(() => site.uids('cm/former'), patiently).toHaveLength(1)
-  await publish(join(site.place.dir, 'repository'), '2.0.0')
-  expect((await site.apply(vars)).includes('Helm runs once')).toBe(site.place.isK3s)
-  await site.expectEmptyPlan()
-  expect((await site.get('cm/former')).data.value).toBe('1.0.0')
-  await site.apply({})
-  expect(await site.uids('cm/former')).toEqual([])
-}
-
 async function migrateWithoutRestart(site: Site): Promise<void> {
-  let before: string[] = []
-  await migrateJobs(site, async (vars) => {
-    const output = await applyFormer(site, vars, 'd93b57fd')
-    before = await site.startTimes()
-    return output
-  })
+  const before = await site.startTimes()
+  await migrateJobs(site)
   expect(await site.startTimes()).toEqual(before)
 }
 
@@ -110,7 +86,7 @@ async function kubectlIn(lab: Lab, isK3s: boolean, words: string, stdin = ''): P
   return text
 }
 
-/** Edits of manifests and charts on one server, which the roles of 0.5.0 have installed. */
+/** Edits of manifests and charts on one server. */
 export function objectsScenario(isK3s: boolean): Scenario<Site> {
   let close: (() => void) | undefined
   return {
@@ -144,8 +120,8 @@ export function objectsScenario(isK3s: boolean): Scenario<Site> {
     },
     close: () => close?.(),
     steps: {
-      create: async (site) => void (await applyFormer(site, {})),
-      migrateObjects: (site) => migrateObjects(site, (vars) => applyFormer(site, vars)),
+      create: async (site) => void (await site.apply({})),
+      migrateObjects,
       ...(!isK3s && { installHelm }),
       migrateChart,
       migrateJobs: migrateWithoutRestart,
@@ -157,7 +133,7 @@ export function objectsScenario(isK3s: boolean): Scenario<Site> {
       ...encryptedCases,
       ...handOverCases,
       ...loginCases,
-      migrateCiphertext: (site) => migrateCiphertext(site, (vars) => applyFormer(site, vars, 'acbcdf00')),
+      migrateCiphertext,
       interruptedCharts,
       ...(isK3s && k3sCases),
       nodesDespiteFailure,

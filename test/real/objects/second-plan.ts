@@ -2,6 +2,7 @@ import { expect } from 'vitest'
 import { manifests, patiently } from './manifests.js'
 import { expiringJob, hook, map, webhook, workload } from './samples.js'
 import { documents, type Site } from './site.js'
+import { loadObjects, ofDistribution } from './stored.js'
 
 export async function expectJobRuns(site: Site, name: string, count: number): Promise<void> {
   await expect
@@ -64,11 +65,8 @@ async function aggregatedRole(site: Site): Promise<void> {
   await site.expectEmptyPlan()
 }
 
-/** @param applyFormer applies the variables with the roles of 0.6.0 */
-export async function migrateJobs(
-  site: Site,
-  applyFormer: (vars: object) => Promise<unknown>,
-): Promise<void> {
+/** The record of 0.6.0 does not say that its Job has run. The Job has expired since. */
+export async function migrateJobs(site: Site): Promise<void> {
   const vars = {
     ...manifests(
       site.write(
@@ -78,13 +76,12 @@ export async function migrateJobs(
     ),
     cluster_charts: [site.chart('earlier', [hook('earlier')])],
   }
-  await applyFormer(vars)
-  await expectJobRuns(site, 'earlier', 1)
+  await loadObjects(site, ofDistribution(site, 'objects-uids'))
   await site.injectCa('earlier', 'injected')
   expect(await site.apply(vars)).toContain('Job default/earlier counts as finished')
   await site.expectEmptyPlan()
   expect([await site.jobRuns('earlier'), await site.helmRuns('earlier'), await site.caOf('earlier')]).toEqual(
-    [1, 1, 'injected'],
+    [0, 1, 'injected'],
   )
 }
 

@@ -1,10 +1,11 @@
+import { resolve } from 'node:path'
 import { expect } from 'vitest'
 import { parseK3s } from '../../lab/k3s-releases.js'
 import { options } from '../driver/options.js'
+import { buildIn } from '../driver/program.js'
 import { charts } from './charts.js'
-import { formerProject } from './migration.js'
 import { hook } from './samples.js'
-import type { Site } from './site.js'
+import { Site } from './site.js'
 
 const redirections = { entryPoint: { to: 'websecure', scheme: 'https' } }
 
@@ -48,14 +49,14 @@ async function removeValues(site: Site): Promise<void> {
   expect(await redirects(site)).toBe(false)
 }
 
-/** A cluster of 0.6.0 needs no restart, and no run of Helm. */
+/** A cluster of the last release needs no restart, and no run of Helm. */
 async function earlierCluster(site: Site): Promise<void> {
   await site.run(0, ['reset.yaml', '-e', 'confirm=yes'])
   site.request({
     ...vars(0, { redirections }),
     ...charts(site.chart('carried', [hook('carried')], { version: undefined })),
   })
-  await site.run(0, ['playbooks/apply.yaml'], formerProject(site, ['playbooks', 'roles'], 'd93b57fd'))
+  await new Site({ ...site.place, program: buildIn(resolve(options.earlier)).program }).run(0, site.place.command)
   const state = async () => [
     await revisions(site),
     await site.helmRuns('carried'),

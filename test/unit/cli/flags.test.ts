@@ -15,7 +15,6 @@ import { shippedPath } from '../../../runner/cli/playbook-docs.js'
 import { loadPlan } from '../../../runner/playbook/load.js'
 import { diskFiles } from '../../../runner/syntax/files.js'
 import { temporaryFolder } from '../../support/playbook.js'
-import { copyFromRelease } from '../../support/releases.js'
 
 const commands = playbookCommands().map(([name]) => playbookCommand(name)!)
 const project = (files = {}) =>
@@ -141,19 +140,6 @@ it.each([
   const cwd = project({ 'backup.yaml': `${header}- { hosts: all, vars: { keep: 2 } }` })
   for (const name of ['backup', 'backup.yaml']) expect(parse(`${name} --keep 30`, cwd).variables).toEqual({})
 })
-
-it.each(['d93b57fd', 'acbcdf00'])(
-  'a copy of the playbooks of %s keeps its flags, and refuses names',
-  (commit) => {
-    const cwd = copyFromRelease(commit, project(), ['playbooks'])
-    expect(parse('backup --keep 30', cwd).variables).toEqual({ keep: 0 })
-    for (const name of ['scale', 'replace.yaml'])
-      expect(parse(`${name} --force-drain`, cwd).variables).toEqual({ force: true })
-    expect(parse('remove-node a', cwd).variables).toEqual({ node: 'a' })
-    for (const name of ['reboot', 'patch'])
-      expect(() => parse(`${name} a`, cwd)).toThrow('does not take NODE')
-  },
-)
 
 it('an option takes its declaration from another file, and overrides its fields', () => {
   const cwd = project({

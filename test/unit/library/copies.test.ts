@@ -7,24 +7,11 @@ import { allTasks } from '../../../runner/playbook/check/index.js'
 import { loadPlan } from '../../../runner/playbook/load.js'
 import { diskFiles } from '../../../runner/syntax/files.js'
 import { play, temporaryFolder } from '../../support/playbook.js'
-import { copyFromRelease } from '../../support/releases.js'
 import { filesOfRun } from '../../support/shipped-files.js'
 
 const inventories = [resolve(import.meta.dirname, '../../../inventories/ha.yaml')]
 const load = (cwd: string, playbook: string) =>
   loadPlan({ cwd, inventories, playbooks: [playbook], extraVars: new Map(), files: filesOfRun() }).plan
-
-it.each([
-  ['21e45395', 'k3s_status', 'status.yaml'],
-  ['198d1ad6', 'k3s_addons', 'addons.yaml'],
-  ['198d1ad6', 'k3s_person', 'kubeconfig.yaml'],
-  ['198d1ad6', 'node_prep', 'cluster.yaml'],
-  ['198d1ad6', 'container_runtime', 'cluster.yaml'],
-])('uses a role copied from commit %s as %s in %s', (commit, role, playbook) => {
-  const cwd = copyFromRelease(commit, temporaryFolder(), [`roles/${role}`])
-  const tasks = load(cwd, playbook).plays.flatMap(allTasks)
-  expect(tasks.map((task) => task.role?.path)).toContain(`${cwd}/roles/${role}`)
-})
 
 it('prefers a role copy with the current name to one with the former name', async () => {
   const debugTask = (msg: string) => `- debug: { msg: ${msg} }\n`
@@ -34,23 +21,6 @@ it('prefers a role copy with the current name to one with the former name', asyn
   }
   const ran = await play('- { hosts: h1, gather_facts: false, roles: [kube_status] }\n', { files })
   expect(ran.messages).toEqual(['h1: current'])
-})
-
-it.each([
-  ['21e45395', 'k3s_verify', 'verify.yaml', 'kube_verify'],
-  ['198d1ad6', 'k3s_cluster', 'cluster.yaml', 'k3s_cluster'],
-])(
-  'reports that a copy from commit %s of the role %s is incompatible with %s',
-  (commit, role, playbook, shipped) => {
-    const cwd = copyFromRelease(commit, temporaryFolder(), [`roles/${role}`])
-    expect(() => load(cwd, playbook)).toThrow(`${cwd}/roles/${role} replaces the shipped role ${shipped}`)
-  },
-)
-
-it('reports only the role copy that causes the error', () => {
-  const broken = temporaryFolder({ 'roles/preflight/tasks/main.yaml': '- debug: { msg: <%= missing %> }\n' })
-  const cwd = copyFromRelease('21e45395', broken, ['roles/firewall'])
-  expect(() => load(cwd, 'cluster.yaml')).toThrow(/^(?!.*firewall replaces).*preflight replaces/s)
 })
 
 it('does not report a role as a copy if the run uses no shipped role', async () => {

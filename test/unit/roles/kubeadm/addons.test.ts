@@ -3,6 +3,7 @@ import { kubeadmAddonPlan } from '../../../../roles/kubeadm_cluster/functions/ad
 import { appliedHashes } from '../../../../roles/kubeadm_cluster/lib/addons.js'
 import { wantedState } from '../../../../roles/kubeadm_cluster/lib/state.js'
 import type { NodeSettings } from '../../../../roles/kubeadm_cluster/lib/types.js'
+import { readStored } from '../../../support/stored.js'
 import { settings } from './given.js'
 
 const before = settings('s1')
@@ -84,4 +85,14 @@ it.each([
   expect((['proxy_addon', 'dns_addon'] as const).filter((key) => applied[key] !== wanted[key])).toEqual(
     outdated,
   )
+})
+
+it('the stored hashes of the addons hold until their own inputs change', () => {
+  const { s1 } = JSON.parse(readStored('kubeadm-state-addons.json'))
+  const outdated = (next: NodeSettings) => {
+    const wanted = wantedState(next)
+    const applied = appliedHashes([s1], wanted, [])
+    return (['proxy_addon', 'dns_addon'] as const).filter((key) => applied[key] !== wanted[key])
+  }
+  expect([outdated(newFlag), outdated(withCluster({ dns: { imageTag: 'v2' } }))]).toEqual([[], ['dns_addon']])
 })

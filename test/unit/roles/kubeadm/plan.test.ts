@@ -1,6 +1,6 @@
-import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { etcdProblem } from '../../../../roles/kubeadm_cluster/lib/guards.js'
+import { readStored } from '../../../support/stored.js'
 import { fresh, joined, member, plan, queryResult, settings } from './given.js'
 
 const threeServers = ['s1', 's2', 's3']
@@ -183,9 +183,8 @@ describe('an upgrade', () => {
   })
 })
 
-describe('nodes with the state that release 0.3.0 recorded', () => {
-  const file = new URL('../../../recorded/compatibility/kubeadm-state.json', import.meta.url)
-  const states = JSON.parse(readFileSync(file, 'utf8'))
+describe.each(['kubeadm-state.json', 'kubeadm-state-addons.json'])('nodes with the stored %s', (fixture) => {
+  const states = JSON.parse(readStored(fixture))
   const recorded = (name: string, changes = {}) => {
     const host = joined(name, changes)
     return { ...host, facts: { ...host.facts, state: states[name] } }

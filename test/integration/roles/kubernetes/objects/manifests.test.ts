@@ -2,13 +2,12 @@ import { execFileSync } from 'node:child_process'
 import { expect, test } from 'vitest'
 import { runOrThrow } from '../../../../lab/run.js'
 import { manifestCases, manifests } from '../../../../real/objects/manifests.js'
-import { migrateObjects } from '../../../../real/objects/migration.js'
 import { operatorCases } from '../../../../real/objects/operators.js'
 import { map } from '../../../../real/objects/samples.js'
-import { migrateJobs, secondPlanCases } from '../../../../real/objects/second-plan.js'
+import { secondPlanCases } from '../../../../real/objects/second-plan.js'
 import { documents } from '../../../../real/objects/site.js'
 import { waitCases } from '../../../../real/objects/waits.js'
-import { applyFormer, applyPlaybook, playbook, site, useSite } from './site.js'
+import { applyPlaybook, playbook, site, useSite } from './site.js'
 
 useSite()
 
@@ -16,11 +15,6 @@ test.each(Object.entries({ ...manifestCases, ...operatorCases, ...secondPlanCase
   '%s',
   (_name, run) => run(site),
 )
-
-test('a record of format 1 is migrated', () => migrateObjects(site, applyFormer('2eb7145b')))
-
-test('a record of 0.6.0 is migrated without a run of a Job or of Helm', () =>
-  migrateJobs(site, applyFormer('d93b57fd')))
 
 test('a manifest that changes after the plan is not applied', async () => {
   const file = site.write('late.yaml', documents(map('late')))

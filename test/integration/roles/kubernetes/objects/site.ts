@@ -1,7 +1,6 @@
 import { execFileSync } from 'node:child_process'
 import { join, resolve } from 'node:path'
 import { afterAll, beforeAll, beforeEach, vi } from 'vitest'
-import { formerProject } from '../../../../real/objects/migration.js'
 import { startRepository } from '../../../../real/objects/repository.js'
 import { object } from '../../../../real/objects/samples.js'
 import { Site } from '../../../../real/objects/site.js'
@@ -54,13 +53,6 @@ export function applyPlaybook(helm: string): string {
     },
     { import_role: { name: 'kube_plan' } },
   )
-}
-
-/** Returns a function that applies variables with the role of an earlier release. */
-export const applyFormer = (commit: string) => (vars: object) => {
-  site.request(vars)
-  site.write(`${commit}/apply.yaml`, applyPlaybook('helm4'))
-  return site.run(0, ['apply.yaml'], formerProject(site, ['roles/kube_addons'], commit))
 }
 
 /** Gives the current test file its own `server` and `site`. */
