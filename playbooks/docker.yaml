@@ -2,6 +2,7 @@
 - description: |
     Creates, resizes or removes a k3s cluster in Docker.
     The inventory is one Docker host, such as -i localhost, for this machine. roles/k3s_docker/README.md has more options.
+  tsplay_version: 0.9.0-dev
   listed: { Single steps and special clusters: 56 }
   examples:
     - tsplay docker -i localhost, --k3s-version v1.37.1 --agents 2

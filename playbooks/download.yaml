@@ -2,6 +2,7 @@
 - description: |
     Downloads the binaries and images into airgap_dir.
     It contacts no host, verifies the checksums, and keeps finished files. With kubeadm, it lists the images to mirror.
+  tsplay_version: 0.9.0-dev
   listed: { Single steps and special clusters: 51 }
   examples:
     - tsplay download v1.37.1 --architectures amd64,arm64
@@ -50,4 +51,4 @@
     - include_role: { name: kubeadm_etcd, tasks_from: airgap }
       when:
         - kube_distribution === 'kubeadm'
-        - kubeadm_etcd_hosts.length > 0
+        - kube_etcd_hosts.length > 0

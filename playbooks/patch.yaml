@@ -3,6 +3,7 @@
     Updates packages, and reboots the hosts that need it.
     Servers come first, one at a time, then agents in batches.
     Kubernetes and the container runtime are held back. With --check, it lists the pending updates.
+  tsplay_version: 0.9.0-dev
   listed: { Change nodes: 24 }
   examples:
     - tsplay patch agent-1 agent-2 --check
@@ -29,7 +30,7 @@
   vars: { kube_skip_except: <%= kubeUnselected(groups) %>, kube_skip_misses: its package updates }
 
 - name: Find the pending updates
-  hosts: "<%= [...kube_hosts, ...toBool(vars.with_etcd ?? false) ? kubeadm_etcd_hosts : []] %>"
+  hosts: "<%= [...kube_hosts, ...toBool(vars.with_etcd ?? false) ? kube_etcd_hosts : []] %>"
   become: true
   any_errors_fatal: true
   roles: [kube_patch]

@@ -2,6 +2,8 @@
 - description: |
     Replaces old nodes of a pool with its other hosts.
     The pool never has fewer Ready nodes than its size. After an interruption, the same command continues.
+  tsplay_version: 0.9.0-dev
+  configures: true
   listed: { Change nodes: 22 }
   examples:
     - tsplay replace --pool gpu --old gpu-1,gpu-2
@@ -9,7 +11,7 @@
     pool: { type: str, value: GROUP, description: the group of agents }
     old: { type: list, value: HOSTS, description: the hosts or groups to replace; they may be down }
     replicas: { type: int, description: the size of a pool that has none in cluster_pool_sizes }
-    cluster_force_drain: { from: parts/options.yaml, formerly: force }
+    cluster_force_drain: { from: parts/options.yaml }
     force: { type: bool, flag: force-removal, description: 'also continue if the host of a working node is unreachable' }
     discard_volumes: { from: parts/options.yaml }
     cluster_skip_unreachable: { from: parts/options.yaml }
@@ -27,8 +29,7 @@
     cluster_scale_pool: <%= vars.pool ?? null %>
     cluster_scale_replicas: <%= vars.replicas ?? null %>
     cluster_scale_old: <%= String(vars.old ?? '').split(/[\s,]+/).filter(name => name !== '') %>
-    # A copy of kube_remove from before 0.8.0 cannot force only the drain.
-    cluster_remove_force: <%= toBool(vars.force ?? (vars.kube_forces_only_drain === undefined && (vars.cluster_force_drain ?? false))) %>
+    cluster_remove_force: <%= toBool(vars.force ?? false) %>
   tasks:
     - import_role: { name: kube_scale, tasks_from: check-replacement }
 

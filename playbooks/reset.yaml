@@ -3,6 +3,7 @@
     Removes the cluster from its hosts, including its data.
     It shows the cluster, its hosts and its volumes, and asks for the name of the cluster.
     With --limit, it resets only hosts that are no longer nodes: run tsplay remove-node first.
+  tsplay_version: 0.9.0-dev
   listed: { Change nodes: 28 }
   options:
     confirm: { from: parts/options.yaml, prompted: true }
@@ -26,7 +27,7 @@
   tasks:
     - name: Show the installations that the reset removes
       debug: { msg: "<%= ['cluster: ' + cluster_context, ...kube_reset_report.found, ...kube_reset_etcd, ...kube_reset_volumes] %>" }
-      vars: { kube_reset_etcd: "<%= vars.kubeadm_etcd_hosts?.length > 0 ? ['its etcd: ' + vars.kubeadm_etcd_hosts.join(', ')] : [] %>" }
+      vars: { kube_reset_etcd: "<%= kube_etcd_hosts.length > 0 ? ['its etcd: ' + kube_etcd_hosts.join(', ')] : [] %>" }
       run_once: true
 
 - name: Confirm the removal

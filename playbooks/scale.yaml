@@ -2,6 +2,8 @@
 - description: |
     Adds and removes nodes, or resizes a pool of agents.
     Nodes that are Ready are not restarted. Without options, it adds new hosts and applies cluster_pool_sizes.
+  tsplay_version: 0.9.0-dev
+  configures: true
   listed: { Change nodes: 21 }
   examples:
     - tsplay scale --pool gpu --replicas 2
@@ -9,7 +11,7 @@
     pool: { type: str, value: GROUP, description: the group of agents to resize }
     replicas: { type: int, description: the number of nodes of the pool; the last hosts without volumes leave first }
     prune: { type: bool, abbreviates: true, description: also remove nodes that are not in the inventory }
-    cluster_force_drain: { from: parts/options.yaml, formerly: force }
+    cluster_force_drain: { from: parts/options.yaml }
     force: { type: bool, flag: force-removal, description: 'also continue if the host of a working node is unreachable, or with a weakened etcd' }
     discard_settings: { from: parts/options.yaml }
     discard_volumes: { from: parts/options.yaml }
@@ -27,8 +29,7 @@
     cluster_scale_pool: <%= vars.pool ?? null %>
     cluster_scale_replicas: <%= vars.replicas ?? null %>
     cluster_scale_prune: <%= vars.prune ?? false %>
-    # A copy of kube_remove from before 0.8.0 cannot force only the drain.
-    cluster_remove_force: <%= toBool(vars.force ?? (vars.kube_forces_only_drain === undefined && (vars.cluster_force_drain ?? false))) %>
+    cluster_remove_force: <%= toBool(vars.force ?? false) %>
 
 - name: Read the hosts and the API
   import_playbook: parts/shared/survey.yaml

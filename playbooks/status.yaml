@@ -2,6 +2,7 @@
 - description: |
     Shows the status of the cluster, and its problems.
     They include differences from the inventory. Changes nothing.
+  tsplay_version: 0.9.0-dev
   listed: { Create and inspect: 13 }
   examples:
     - tsplay status
@@ -36,5 +37,5 @@
         - import_role: { name: kube_status }
       always:
         - include_role: { name: kube_bundle }
-          vars: { kube_bundle_hosts: "<%= kube_distribution === 'kubeadm' ? kubeadm_etcd_hosts : [] %>" }
+          vars: { kube_bundle_hosts: <%= kube_etcd_hosts %> }
           when: (vars.bundle ?? null) !== null

@@ -96,15 +96,14 @@ export const diagnosticCodes = {
   },
   'role-copy': {
     meaning:
-      'A role of the project replaces a shipped role, and does not fit the other shipped roles. Usually it is a copy from an earlier version.',
+      'The project has a copy of a shipped role or playbook, and its `tsplay_version` is missing or is that of another version.',
     solution:
-      'Copy the shipped role again and repeat your changes, or also copy the playbooks and the other roles of the earlier version. If the role is unrelated, rename it.',
+      'Replace the copy with [variables, hooks or an import](role-code.md#customise-the-shipped-playbooks). Or copy the shipped files again, and repeat your changes. If a role only has the same name, rename it.',
     files: {
       'site.yaml': '- hosts: all\n  roles: [container_runtime]\n',
-      'roles/k3s_distribution/tasks/runtime.yaml': '- k3s_former_module: {}\n',
+      'roles/firewall/meta/main.yaml': 'tsplay_version: 0.0.1\n',
     },
-    prints:
-      'error: roles/k3s_distribution replaces the shipped role k3s_distribution, and does not work with this version [role-copy]',
+    prints: 'error: roles/firewall replaces the shipped role firewall, and is from 0.0.1. This is tsplay … [role-copy]',
   },
   'missing-handler': {
     meaning: 'A task notifies a handler that the play does not have.',

@@ -191,8 +191,6 @@ export type RunEvent =
       readonly task: TaskInfo
       readonly result: HostTaskResult
       readonly prediction?: PredictedTask
-      /** @deprecated No reporter gets it. The type keeps readers for 0.6.0 and 0.7.0 compiling. */
-      readonly predicted?: PredictedTask & readonly PredictedChange[]
     }
   | { readonly type: 'task_finished'; readonly task: TaskInfo }
   | {

@@ -7,7 +7,7 @@ import { isFromUser } from './roles/declarations.js'
 import { descendants, parse } from './roles/expression.js'
 import { nameProblems, namesOf } from './roles/names.js'
 import { type Expression, programOf } from './roles/program.js'
-import { aliases, placeOf, readSources, roleOf, type Sources } from './roles/sources.js'
+import { placeOf, readSources, roleOf, type Sources } from './roles/sources.js'
 
 interface Insertion {
   readonly file: SourceFile
@@ -66,7 +66,7 @@ function auditRenames(): void {
   const renames = [...set].flatMap(([name, values]) => {
     if (declared.get(name)?.every(isFromUser) ?? true) return []
     const places = values.map(({ span }) => ({ ...span, text: 'renamed_' }))
-    const roles = new Set(places.map(({ file }) => roleOf(file.path)).filter((role) => role !== aliases))
+    const roles = new Set(places.map(({ file }) => roleOf(file.path)))
     return [...roles].map((role) => ({
       title: `${name} in ${role}`,
       places: places.filter(({ file }) => roleOf(file.path) === role),

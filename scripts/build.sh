@@ -10,7 +10,7 @@ npx tsc -p tsconfig.build.json --outDir "$staging_dir" &
 types=$!
 npx tsx scripts/bundle/bundle.ts "$staging_dir/runner" || { wait; exit 1; }
 wait "$types"
-chmod +x "$staging_dir/runner/cli.cjs" "$staging_dir/runner/cli.js"
+chmod +x "$staging_dir/runner/cli.cjs"
 node "$staging_dir/runner/cli.cjs" man >"$staging_dir/runner/tsplay.1"
 # Generate the JSON schemas for editors. The bundled playbooks and inventories reference them in their first line.
 for name in playbook:playbooks inventory:inventories; do

@@ -5,4 +5,6 @@ export interface Params {
   k3s_ready_since?: number
   /** The release that the node must report. Default: any. */
   k3s_ready_release?: Text
+  /** The server to ask. Default: one that has answered the survey. */
+  k3s_answering_api_host?: Text
 }

@@ -1,4 +1,4 @@
-import type { Hosts, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Hosts, TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 
 export interface Params {
   /** Whether the plan leaves labels and taints as they are. Default: false. */
@@ -6,6 +6,7 @@ export interface Params {
   /** Whether to add the settings that the new release needs. Default: false. */
   k3s_adds_needed_settings?: boolean
   k3s_upgrade_hosts?: Hosts
+  k3s_api_host?: Text
 }
 
 export interface Results {

@@ -31,6 +31,7 @@ export interface Variables {
   kube_etcd_zones: Readonly<Record<string, Text>>
   kube_external_database: boolean
   kube_former_nodes: Hosts
+  kube_etcd_hosts: Hosts
   kube_future_nodes: Hosts
   kube_has_etcd: boolean
   kube_has_own_cas: boolean
@@ -112,3 +113,8 @@ export type GroupName =
 
 /** The groups that are read by a fixed name. */
 export type NamedGroups = { readonly [Name in GroupName | 'all']?: Hosts }
+
+export interface Inputs {
+  /** techno-tim's name of cluster_node_ip. */
+  k3s_node_ip: string
+}

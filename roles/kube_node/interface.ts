@@ -1,6 +1,8 @@
 import type { Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 
 export interface Params {
+  /** For the user's hooks: why they run. Default: none. */
+  cluster_node_action?: Text
   /** The result of waiting until a stopped node is not Ready. Default: no wait. */
   kube_leaving_down?: { seen?: string }
   /** Default: `upgrade`. */

@@ -26,6 +26,5 @@ export interface Results {
 
 export interface Variables {
   kube_leaving_node: LeavingNode | null
-  kube_forces_only_drain: boolean
   kube_not_drained: readonly string[]
 }

@@ -10,7 +10,7 @@ import { headerAt, playbookFlags, replacementOf, shippedPath, shippedPlaybooks }
 export interface PlaybookCommand {
   readonly name: string
   readonly playbook: string
-  /** The header of the shipped playbook. It also applies to a user's copy, which may be older. */
+  /** The header of the shipped playbook. It also applies to a user's replacement. */
   readonly header: PlaybookHeader
   readonly flags: Flags
   /** The options in addition to those of a run. */
@@ -33,7 +33,7 @@ With --fail-on-change, the exit code is 3 if the plan has a change.`
 
 /**
  * Returns the command of the shipped playbook NAME.yaml. `plan` is the first half of `apply`.
- * @param cwd where to look for a user's copy, which may declare more flags
+ * @param cwd where to look for a user's replacement, which may declare more flags
  */
 export function playbookCommand(name: string, cwd?: string): PlaybookCommand | undefined {
   if (!/^[a-z][a-z-]*$/.test(name) || Object.hasOwn(commandTable, name)) return undefined

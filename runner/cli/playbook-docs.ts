@@ -1,4 +1,4 @@
-import { basename, join, resolve } from 'node:path'
+import { join, resolve } from 'node:path'
 import { optionTable } from '../app/options/option-table.js'
 import { InputError, usage } from '../errors.js'
 import { shippedFolder } from '../library/shipped-folder.js'
@@ -7,8 +7,7 @@ import { playbookFolders } from '../playbook/load.js'
 import { isVaulted } from '../secrets/vault/envelope.js'
 import { diskFiles } from '../syntax/files.js'
 import { parseYaml } from '../syntax/yaml.js'
-import { declaredFlags } from './flags/replaced.js'
-import { type Flags, placeholderOf } from './flags/table.js'
+import { type Flags, flagsOf, placeholderOf } from './flags/table.js'
 
 export function headerAt(path: string): PlaybookHeader | undefined {
   const files = diskFiles()
@@ -62,7 +61,7 @@ export function playbookFlags(name: string, cwd: string): Flags {
   const path = playbookPath(name, cwd)
   const header = path !== undefined && diskFiles().read(path)?.text.includes('options') && headerAt(path)
   if (!header) return new Map()
-  const flags = declaredFlags(header, headerAt(shippedPath(basename(name))))
+  const flags = flagsOf(header)
   for (const [variable, { flag }] of flags)
     if (Object.hasOwn(optionTable, flag))
       throw usage(

@@ -24,8 +24,12 @@ export interface RunOutline {
   readonly roles: ReadonlySet<string>
   /** Whether the user's own tasks add hosts or groups. */
   readonly changesInventory: boolean
-  /** Returns the path of the project's copy of a shipped role, if the run uses one that lacks the file. */
-  copyWithout(role: string, file: string): string | undefined
+  /** Whether one of them has `configures: true`. */
+  readonly configures: boolean
+  /** Whether the user has written one of the plays. */
+  readonly hasOwnPlays: boolean
+  /** Returns the variables that the user's own playbooks and roles define, each with a place. */
+  ownVariables(): ReadonlyMap<string, Span | undefined>
   /** Whether any expression reads the variable. */
   reads(name: string): boolean
   /** Whether the inventory, `-e`, or the user's own playbooks and roles read it. */
@@ -49,14 +53,12 @@ export interface CheckInput {
   >
   /** The variables of the shipped roles. */
   readonly documented: ReadonlyMap<string, DocumentedVariable>
-  /** The current names of renamed variables, by their former names. */
-  readonly currentNames: ReadonlyMap<string, string>
   readonly run: RunOutline
 }
 
 export interface Finding {
-  /** The line to show. */
-  readonly at: Setting | { readonly group: string }
+  /** The line to show. Without it, `span` is shown. */
+  readonly at?: Setting | { readonly group: string } | undefined
   /** Keys or words of the setting's value, each after the one before. The last one is shown and marked. */
   readonly path?: readonly string[] | undefined
   /** The exact place, from `syntax` of the setting. */
@@ -69,5 +71,5 @@ export interface Finding {
   readonly hint?: string | undefined
 }
 
-/** A role function that a playbook lists in `checks`. */
+/** A role function that a playbook or a role lists in `checks`. */
 export type Check = (input: CheckInput) => readonly Finding[]

@@ -7,7 +7,6 @@ import { type Diagnostic, InputError } from '../errors.js'
 import type { Span } from '../source.js'
 import type { Files } from '../syntax/files.js'
 import * as api from './api.js'
-import { readRenames } from './copies.js'
 import type { CodeFile } from './find.js'
 import * as kit from './kit.js'
 
@@ -31,27 +30,15 @@ const providedModules: Readonly<Record<string, unknown>> = {
 /**
  * Bundles the files and their imports, without type checking. All files see the first file's path as `__filename`.
  * @param shipped the directory that `tsplay/roles` resolves to
- * @param copies the directories that `tsplay/roles/NAME` resolves to instead, by NAME
  * @throws InputError for syntax errors and missing imports
  */
-export function compile(
-  found: readonly CodeFile[],
-  shipped: string,
-  files: Files,
-  copies: ReadonlyMap<string, string> = new Map(),
-): readonly Loader[] {
+export function compile(found: readonly CodeFile[], shipped: string, files: Files): readonly Loader[] {
   const [first] = found
   if (!first) return []
   const dir = dirname(first.path)
   const module = { exports: [] as Loader[] }
   const projectRequire = createRequire(first.path)
-  const alias = Object.fromEntries([
-    ['tsplay/roles', shipped],
-    ...[...readRenames('imports', shipped, files)]
-      .filter(([former]) => !copies.has(former.split('/')[0]!))
-      .map(([former, path]) => [`tsplay/roles/${former}`, `${shipped}/${path}`]),
-    ...[...copies].map(([role, path]) => [`tsplay/roles/${role}`, path]),
-  ])
+  const alias = { 'tsplay/roles': shipped }
   const run = compileFunction(bundle(found, alias, files), ['require', 'module', '__filename', '__dirname'], {
     filename: first.path,
   })

@@ -1,34 +1,50 @@
 import { basename } from 'node:path'
 import { languageIn, markedLanguage } from '../expression/language.js'
 import type { Files } from '../syntax/files.js'
+import { toPlain } from '../syntax/read.js'
+import { parseYaml } from '../syntax/yaml.js'
+import { type Project, projectRoleFolders, rolesIn } from './find.js'
+import { shippedFolder } from './shipped-folder.js'
 
-/** Returns the current names of renamed roles, or of moved playbooks or code, by their former names. */
-export function readRenames(
-  table: 'roles' | 'playbooks' | 'imports',
-  shipped: string,
-  files: Files,
-): Map<string, string> {
-  const text = files.read(`${shipped}/tsplay_aliases/${table}.json`)?.text ?? '{}'
-  return new Map<string, string>(Object.entries(JSON.parse(text)))
+/** The key with which each shipped role and playbook states its version. A copy keeps it. */
+export const versionKey = 'tsplay_version'
+
+/** Whether `roles/names.json` lists a role: as a name that k3s-ansible uses too, or as one that is no longer shipped. */
+function isListed(list: 'shared' | 'removed', path: string, files: Files): boolean {
+  const text = files.read(`${shippedFolder('roles', files)}/names.json`)?.text ?? '{}'
+  return (JSON.parse(text)[list] ?? []).includes(basename(path))
 }
 
-/** Returns the name of the shipped role that the project's role at `path` replaces, if any. */
-export function replacedRole(path: string, shipped: string, files: Files): string | undefined {
-  const role = basename(path)
-  if (!files.isDirectory(`${shipped}/${role}`)) return readRenames('roles', shipped, files).get(role)
-  return isNamesake(path, shipped, files) ? undefined : role
-}
-
-/**
- * Whether a role belongs to an Ansible project that uses the name of a shipped role for its own purpose.
- * Its name is listed in `namesakes.json`, its tasks have Jinja, and none has `<%` or a `# tsplay:` line.
- */
-export function isNamesake(path: string, shipped: string, files: Files): boolean {
-  const names: string[] = JSON.parse(files.read(`${shipped}/tsplay_aliases/namesakes.json`)?.text ?? '[]')
-  if (!names.includes(basename(path))) return false
+/** Whether the tasks of a role have Jinja, and none has `<%` or a `# tsplay:` line. */
+function isAnsibleRole(path: string, files: Files): boolean {
   const tasks = (files.list(`${path}/tasks`) ?? [])
     .filter(({ name }) => /\.ya?ml$/.test(name))
     .flatMap(({ name }) => files.read(`${path}/tasks/${name}`) ?? [])
   const languages = tasks.map(({ text }) => languageIn(text))
   return languages.includes('jinja') && !languages.includes('javascript') && !tasks.some(markedLanguage)
+}
+
+/** Whether a role belongs to an Ansible project that uses the name of a shipped role for its own purpose. */
+export const isNamesake = (path: string, files: Files): boolean =>
+  isListed('shared', path, files) && isAnsibleRole(path, files)
+
+export const isShippedRoleName = (path: string, files: Files): boolean =>
+  files.isDirectory(`${shippedFolder('roles', files)}/${basename(path)}`)
+
+/** Whether a role of the project takes the place of a shipped one, or was meant to. */
+export const isRoleCopy = (path: string, files: Files): boolean =>
+  isShippedRoleName(path, files)
+    ? !isNamesake(path, files)
+    : isListed('removed', path, files) && !isAnsibleRole(path, files)
+
+/** Returns the directories of the project's copies. */
+export const findRoleCopies = (project: Project): string[] =>
+  projectRoleFolders(project, shippedFolder('roles', project.files))
+    .flatMap((folder) => rolesIn(folder, project.files).map((role) => `${folder}/${role}`))
+    .filter((path) => isRoleCopy(path, project.files))
+
+export function versionOfRole(path: string, files: Files): string | undefined {
+  const file = files.read(`${path}/meta/main.yaml`) ?? files.read(`${path}/meta/main.yml`)
+  const meta = file && parseYaml(file, () => undefined)
+  return meta && Object(toPlain(meta))[versionKey]?.toString()
 }

@@ -36,7 +36,7 @@ export function projectRoleFolders(project: Project, shipped: string): string[] 
 }
 
 /** Returns the parent directory of each role of a project, by the role's name. The first role of a name wins. */
-export function findProjectRoles(project: Project, shipped: string): ReadonlyMap<string, string> {
+function findProjectRoles(project: Project, shipped: string): ReadonlyMap<string, string> {
   const roles = new Map<string, string>()
   for (const folder of projectRoleFolders(project, shipped))
     for (const role of rolesIn(folder, project.files)) if (!roles.has(role)) roles.set(role, folder)

@@ -8,9 +8,9 @@ import type { AnyModule } from '../modules/kit/module.js'
 import type { Library } from '../modules/library.js'
 import { diskFiles, type Files } from '../syntax/files.js'
 import { compile, type Loader } from './compile.js'
-import { replacedRole } from './copies.js'
+import { isRoleCopy } from './copies.js'
 import { type Code, definitionsIn } from './definitions.js'
-import { type CodeFile, findProjectCode, findProjectRoles, type Project } from './find.js'
+import { type CodeFile, findProjectCode, type Project } from './find.js'
 import { precompiled } from './precompiled.js'
 import { findShippedCode, withoutUnchanged } from './shipped-code.js'
 import { shippedFolder } from './shipped-folder.js'
@@ -27,20 +27,11 @@ export function loadLibrary(project: Project): Library {
     withoutUnchanged(findProjectCode(project, folder), folder),
     folder,
     project.files,
-    wholeCopy(project, folder),
   )
   const isCopy = ({ role, path }: Code) =>
-    role !== undefined && replacedRole(dirname(dirname(path)), folder, project.files) !== undefined
-  // A copy may redefine the names of any shipped role, because code moves between roles from one release to the next.
+    role !== undefined && isRoleCopy(dirname(dirname(path)), project.files)
   verifyCode(projectCode, (file) => (isCopy(file) ? [] : shipped), project.files)
   return createLibrary([...shipped, ...projectCode])
-}
-
-/** Returns the directory of each role, if the project has copied the aliases too. It then has all roles of one release. */
-function wholeCopy(project: Project, shipped: string): ReadonlyMap<string, string> {
-  const roles = [...findProjectRoles(project, shipped)]
-  const parent = roles.find(([role]) => role === 'tsplay_aliases')?.[1]
-  return new Map(roles.flatMap(([role, folder]) => (folder === parent ? [[role, `${folder}/${role}`]] : [])))
 }
 
 export const shippedLibrary = (): Library => createLibrary(loadShipped(shippedFolder('roles', diskFiles())))
@@ -61,16 +52,11 @@ function loadShipped(folder: string): readonly Code[] {
 }
 
 /** Compiles each project file as a separate bundle, so that each has the correct `__dirname`. */
-function loadProject(
-  found: readonly CodeFile[],
-  shipped: string,
-  files: Files,
-  copies: ReadonlyMap<string, string>,
-): readonly Code[] {
+function loadProject(found: readonly CodeFile[], shipped: string, files: Files): readonly Code[] {
   const problems: Diagnostic[] = []
   const code = found.flatMap((file) => {
     try {
-      return [{ ...file, load: compile([file], shipped, files, copies)[0]! }]
+      return [{ ...file, load: compile([file], shipped, files)[0]! }]
     } catch (error) {
       if (!(error instanceof InputError)) throw error
       problems.push(...error.diagnostics)

@@ -28,7 +28,6 @@ export const optionDeclaration = () =>
       .boolean()
       .optional()
       .describe('The flag is refused if a playbook without this option replaces the shipped one.'),
-    formerly: z.string().optional().describe('The variable that the flag sets in earlier copies.'),
     prompted: z.boolean().optional().describe('Without it, the playbook asks a question.'),
     exists: z.boolean().optional().describe('The path must exist.'),
     build: z.string().optional().describe('The part after + for a version that has none.'),

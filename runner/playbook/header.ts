@@ -1,4 +1,5 @@
 import type { Report } from '../errors.js'
+import { versionKey } from '../library/copies.js'
 import type { Span } from '../source.js'
 import type { Files } from '../syntax/files.js'
 import type { MappingNode, Node } from '../syntax/node.js'
@@ -13,6 +14,10 @@ export interface PlaybookHeader {
   readonly options: ReadonlyMap<string, PlaybookOption>
   /** As a command, the playbook shows its plan with `--check`. With `ask`, it also shows it before a run, and asks; with `confirm`, for a name. */
   readonly plan?: 'ask' | 'confirm' | 'show' | undefined
+  /** Whether the playbook writes the inventory's settings to the hosts. Checks are stricter then. */
+  readonly configures?: boolean
+  /** The version of tsplay that has shipped the playbook, or its original. */
+  readonly version?: string | undefined
   /** Whether the command prints only the summary `Result`. */
   readonly hasResult?: boolean
   /** The heading of the command in the help, and its position among all commands. */
@@ -27,18 +32,18 @@ export interface PlaybookHeader {
   readonly checks?: ReadonlyMap<string, Span>
 }
 
-/** Copies of earlier playbooks have `flags`, which `options` has replaced. */
 const fields = [
   'description',
   'part',
   'options',
   'plan',
-  'flags',
+  'configures',
   'result',
   'listed',
   'examples',
   'possible_values',
   'checks',
+  versionKey,
 ]
 
 /** Parses a playbook header. Returns undefined if the entry is a play or an import. */
@@ -67,6 +72,8 @@ export function readHeader(mapping: MappingNode, files: Files, report: Report): 
     report({ code: 'structure', message: "'plan' must be ask, confirm or show", span: planNode.span })
   return {
     plan,
+    configures: itemsOf('configures').some((node) => toPlain(node) === true),
+    version: itemsOf(versionKey).map((node) => String(toPlain(node)))[0],
     hasResult: itemsOf('result').some((node) => toPlain(node) === true),
     listed: entriesOf('listed').map(({ key, value }) => ({ under: key, at: Number(toPlain(value)) }))[0],
     examples: itemsOf('examples').map((node) => textOf(node, 'an example')),

@@ -3,9 +3,8 @@ import { type Diagnostic, InputError } from '../errors.js'
 import { exitCodes } from '../exit-codes.js'
 import { namesOf } from '../expression/compiled.js'
 import { loadInventory } from '../inventory/index.js'
-import { readRenames, replacedRole } from '../library/copies.js'
+import { findRoleCopies, versionOfRole } from '../library/copies.js'
 import { shippedDigest } from '../library/digest.js'
-import { projectRoleFolders, rolesIn } from '../library/find.js'
 import { loadLibrary } from '../library/load.js'
 import { shippedFolder } from '../library/shipped-folder.js'
 import type { Library } from '../modules/library.js'
@@ -13,8 +12,7 @@ import { createPython, type Python } from '../python/index.js'
 import type { Files } from '../syntax/files.js'
 import { extraLayer } from '../vars/extra.js'
 import type { Layer } from '../vars/layers.js'
-import { checkAliases } from './check/aliases.js'
-import { diagnoseOutdatedCopies, diagnoseRoleCopies } from './check/copies.js'
+import { checkRoleCopy } from './check/copies.js'
 import { checkPlan } from './check/index.js'
 import { inventoryLayers } from './check/inventory.js'
 import { runChecks } from './check/role-checks.js'
@@ -24,7 +22,7 @@ import type { Plan, PlayDefaults } from './plays.js'
 import type { Deferral, Reader } from './read/context.js'
 import { summarized } from './read/deferred/shipped-includes.js'
 import { readDirective } from './read/include/include.js'
-import { checkVariableTags } from './read/language.js'
+import { checkVariableTags, isShipped } from './read/language.js'
 import { readEntryPoint } from './read/playbook.js'
 import { playbookFiles } from './read/role/find.js'
 import { withVarsDirs, withVarsOfPlays } from './vars-directories.js'
@@ -106,6 +104,31 @@ function findPlaybook(name: string, options: PlanOptions, report: (diagnostic: D
   return path ?? ''
 }
 
+interface LoadOptions extends PlanOptions {
+  readonly python: Python
+  /** The project's copies of shipped roles. */
+  readonly copies: readonly string[]
+}
+
+/** @throws InputError if one of these copies does not fit. Other errors would only follow from that. */
+function refuseCopies(copies: readonly string[], files: Files, others: readonly Diagnostic[] = []): void {
+  const refusals = [...others, ...copies.flatMap((path) => checkRoleCopy(path, files))]
+  if (refusals.length > 0) throw new InputError(refusals)
+}
+
+function loadProjectLibrary(options: LoadOptions): Library {
+  try {
+    return loadLibrary(options)
+  } catch (error) {
+    const paths = error instanceof InputError ? error.diagnostics.map(({ span }) => span?.file.path) : []
+    refuseCopies(
+      options.copies.filter((copy) => paths.some((path) => path?.startsWith(`${copy}/`))),
+      options.files,
+    )
+    throw error
+  }
+}
+
 export interface LoadedPlan {
   readonly plan: Plan
   readonly warnings: readonly Diagnostic[]
@@ -116,13 +139,14 @@ export interface LoadedPlan {
  * @throws InputError with all errors found
  */
 export function loadPlan(given: PlanOptions): LoadedPlan {
-  const options = { ...given, python: given.python ?? createPython(given) }
-  const projectLibrary = loadLibrary(options)
+  const options = { ...given, python: given.python ?? createPython(given), copies: findRoleCopies(given) }
+  const projectLibrary = loadProjectLibrary(options)
   const library = {
     ...projectLibrary,
     functions: { ...projectLibrary.functions, plugins: options.python.jinja },
   }
-  if (!options.allowDeferral || !areShipped(options) || hasRoleCopies(options))
+  // The code and the variables of a copy may not fit the tasks that the build has checked.
+  if (!options.allowDeferral || !areShipped(options) || options.copies.length > 0)
     return loadWithLibrary(options, library)
   const root = `${dirname(shippedFolder('playbooks', options.files))}/`
   // The build-time summaries are stale if the shipped roles were edited after the build.
@@ -146,20 +170,8 @@ function areShipped(options: PlanOptions): boolean {
   )
 }
 
-/** Whether the project replaces a shipped role. Its code and variables may not fit the tasks that the build has checked. */
-function hasRoleCopies(options: PlanOptions): boolean {
-  const shipped = shippedFolder('roles', options.files)
-  return projectRoleFolders(options, shipped).some((folder) =>
-    rolesIn(folder, options.files).some((role) => replacedRole(`${folder}/${role}`, shipped, options.files)),
-  )
-}
-
 /** @param root the package directory; if given, includes under it may be deferred */
-function loadWithLibrary(
-  options: PlanOptions & { python: Python },
-  library: Library,
-  root?: string,
-): LoadedPlan {
+function loadWithLibrary(options: LoadOptions, library: Library, root?: string): LoadedPlan {
   const found: Diagnostic[] = []
   const seenKeys = new Set<string>()
   const report = (diagnostic: Diagnostic): void => {
@@ -183,12 +195,10 @@ function loadWithLibrary(
     collectionPaths: [...(options.collectionPaths ?? []), resolve(options.cwd, 'collections')],
     library,
     python: options.python,
-    renamedRoles: readRenames('roles', shippedFolder('roles', options.files), files),
     roles: new Map(),
     usedRoles: new Set(),
-    playbookOptions: new Set(),
     checks: new Map(),
-    formerNames: new Map(),
+    headers: [],
     playDefaults: options.playDefaults,
     readDirective,
     nextId: () => ++id,
@@ -226,6 +236,15 @@ function loadWithLibrary(
       (play) => withVarsDirs({ ...play, playbook: name }, dirname(playbooks[0]!.path), dirname(path)),
     ),
   )
+  // A project that uses nothing of tsplay's may give its roles any names.
+  const usesShipped = [...reader.usedRoles].some((path) => isShipped(path, reader))
+  refuseCopies(
+    options.copies.filter(
+      (path) => usesShipped || (reader.usedRoles.has(path) && versionOfRole(path, files)),
+    ),
+    files,
+    found.filter(({ code }) => code === 'role-copy'),
+  )
   const plan: Plan = {
     plays,
     inventory: withVarsOfPlays(inventory, plays, files),
@@ -234,12 +253,10 @@ function loadWithLibrary(
   }
   options.onRead?.(plan)
   const hasInventory = options.inventories.length > 0
-  found.push(...diagnoseOutdatedCopies(reader))
   // Stop here: an unreadable file may define variables, and the resulting follow-up errors would hide the real cause.
-  if (found.some(isUnreadable)) throw new InputError([...found, ...diagnoseRoleCopies(found, reader)])
-  checkAliases(reader.formerNames, inventory, extraVars, report)
-  const { playbookOptions, formerNames } = reader
-  const used = checkPlan(plan, { ...options, playbookOptions, formerNames, files, hasInventory, report })
+  if (found.some(isUnreadable)) throw new InputError(found)
+  const playbookOptions = new Set(reader.headers.flatMap(({ options }) => [...options.keys()]))
+  const used = checkPlan(plan, { ...options, playbookOptions, files, hasInventory, report })
   if (playbooks[0]) checkVarsOfFirstPlaybook(plan, dirname(playbooks[0].path), options.cwd, reader)
   if (hasInventory && areShipped(options)) checkVarsOfProject(plan, used, options.cwd, reader)
   if (hasInventory) runChecks(plan, reader, used, found)
@@ -251,10 +268,7 @@ function loadWithLibrary(
   // A pattern that matches no host has a dedicated exit code.
   const onlyPatternErrors = errors.every((diagnostic) => diagnostic.code === 'pattern')
   if (errors.length > 0)
-    throw new InputError(
-      [...found, ...diagnoseRoleCopies(found, reader)],
-      onlyPatternErrors ? exitCodes.noHosts : exitCodes.badInput,
-    )
+    throw new InputError(found, onlyPatternErrors ? exitCodes.noHosts : exitCodes.badInput)
   const allKeepFloats = sources.every((file) => dialectOf(file && { file }).keepsFloats)
   const isHarmless = (one: Diagnostic) =>
     isWholeFloat(one) && (dialectOf(one.span).keepsFloats || (allKeepFloats && inventoryProblems.has(one)))

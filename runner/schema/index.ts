@@ -95,6 +95,11 @@ const playbookHeader = (): Schema => ({
   properties: {
     description: keyword('string', 'The purpose of the playbook. Its first line is the summary.'),
     part: keyword('string', 'Instead of description: the purpose of a playbook that can only be imported.'),
+    configures: keyword('boolean', 'Whether the playbook writes the settings of the inventory to hosts.'),
+    tsplay_version: keyword(
+      'string',
+      'The version of a shipped playbook. A copy runs only with that version.',
+    ),
     possible_values: keyword('object', 'For each variable, the list of values that it can have in this run.'),
     plan: {
       ...keyword(

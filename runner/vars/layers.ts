@@ -30,8 +30,6 @@ export const layerDocs = {
   'loop-vars': "a loop's item and index",
 } as const
 
-export type AliasPair = readonly [current: string, former: string]
-
 export type LayerName = keyof typeof layerDocs
 
 const ranks: ReadonlyMap<string, number> = new Map(Object.keys(layerDocs).map((name, index) => [name, index]))
@@ -58,8 +56,6 @@ export interface Layer {
   readonly vars: ReadonlyMap<string, Variable>
   /** Set on role defaults: the types from the role's argument spec, which apply whichever layer provides the value. */
   readonly types?: ReadonlyMap<string, ValueType>
-  /** For role defaults: the current and the former name of each renamed variable, keyed by either name. */
-  readonly aliases?: ReadonlyMap<string, AliasPair> | undefined
 }
 
 /** Whether two lists have identical elements in the same order. */

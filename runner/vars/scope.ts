@@ -12,7 +12,7 @@ import { hostVarsName, ownFactsName } from '../expression/javascript/names.js'
 import { isMapping, Undefined } from '../expression/jinja/values/values.js'
 import { type Cache, getOrCompute, markVolatile, trackRead } from '../expression/variable-cache.js'
 import { entriesOf, mappingOf, nameOfKey } from '../syntax/key-order.js'
-import { type AliasPair, type Layer, rankOf, type Variable } from './layers.js'
+import { type Layer, rankOf, type Variable } from './layers.js'
 import { factsName } from './magic.js'
 import { type Definition, newStack, type Stack, stackOf } from './stack.js'
 import { typedValue, type ValueType } from './typed.js'
@@ -125,9 +125,7 @@ class VariableScope implements HostScope {
   lookup(name: string): Known | undefined {
     const { onVariable } = this.source
     try {
-      const names = onVariable && this.namesOf(name)
-      if (names) for (const each of names) onVariable(each)
-      else onVariable?.(name)
+      onVariable?.(name)
       const known = this.find(name)
       if (name !== hostVarsName) trackRead(this, name, known)
       return known
@@ -149,15 +147,13 @@ class VariableScope implements HostScope {
   }
 
   winner(name: string): Variable | undefined {
-    return this.source.magic.has(name) ? undefined : this.definitionOf(name)?.variable
+    return this.source.magic.has(name) ? undefined : this.winnerOf(name)?.variable
   }
 
   explain(name: string): Explanation | undefined {
     const winner = this.winner(name)
     if (!winner) return undefined
-    const all = (this.namesOf(name) ?? [name])
-      .flatMap((each) => this.definitionsOf(each))
-      .sort((a, b) => b.rank - a.rank)
+    const all = this.definitionsOf(name)
     // Deduplicate, because a role's definition can be visible both through the play and through the role's tasks.
     return { winner, overridden: [...new Set(all.map(({ variable }) => variable))].slice(1) }
   }
@@ -196,13 +192,13 @@ class VariableScope implements HostScope {
   }
 
   private valueOf(name: string): Known | undefined {
-    const variable = this.definitionOf(name === ownFactsName ? factsName : name)?.variable
+    const variable = this.winnerOf(name === ownFactsName ? factsName : name)?.variable
     if (!variable) return undefined
     const { constant } = variable.value
     const resolved = constant ?? this.evaluateVariable(name, variable)
     const known = this.source.mergesMappings ? this.merged(name, resolved) : resolved
     if (!constant) this.source.onComputed?.(name, known.value)
-    const type = typeof known.value === 'string' ? this.typeOf(this.namesOf(name)?.[0] ?? name) : undefined
+    const type = typeof known.value === 'string' ? this.typeOf(name) : undefined
     return type ? { value: typedValue(known.value, type) } : known
   }
 
@@ -242,20 +238,6 @@ class VariableScope implements HostScope {
     } finally {
       active.pop()
     }
-  }
-
-  private namesOf(name: string): AliasPair | undefined {
-    return this.parent
-      ? (this.added!.namesOf(name) ?? this.parent.namesOf(name))
-      : this.source.stack.namesOf(name)
-  }
-
-  /** Returns the winning definition. For a renamed variable, definitions under both of its names compete. */
-  private definitionOf(name: string): Definition | undefined {
-    const names = this.namesOf(name)
-    if (!names) return this.winnerOf(name)
-    const [current, former] = [this.winnerOf(names[0]), this.winnerOf(names[1])]
-    return former && (!current || former.rank > current.rank) ? former : current
   }
 
   private winnerOf(name: string): Definition | undefined {

@@ -1,4 +1,4 @@
-import { type AliasPair, type Layer, rankOf, type Variable } from './layers.js'
+import { type Layer, rankOf, type Variable } from './layers.js'
 import type { ValueType } from './typed.js'
 
 /** A definition of a variable, with its precedence. */
@@ -14,8 +14,6 @@ export interface Stack {
   /** Returns the definition with the highest precedence. */
   winnerOf(name: string): Definition | undefined
   typeIn(name: string): ValueType | undefined
-  /** Returns both names of a renamed variable. */
-  namesOf(name: string): AliasPair | undefined
 }
 
 const stacks = new WeakMap<readonly Layer[], Stack>()
@@ -38,19 +36,12 @@ const minLayersToMemoize = 8
 class SortedStack implements Stack {
   readonly layers: readonly Layer[]
   private readonly types: readonly NonNullable<Layer['types']>[]
-  private readonly aliases: Layer['aliases']
   private readonly winners: Map<string, Definition | undefined> | undefined
 
   constructor(layers: readonly Layer[]) {
     this.layers = layers.length < 2 ? layers : [...layers].sort((a, b) => rankOf(a.name) - rankOf(b.name))
     this.winners = layers.length < minLayersToMemoize ? undefined : new Map()
     this.types = this.layers.flatMap(({ types }) => (types?.size ? [types] : []))
-    const aliases = [...new Set(layers.flatMap((layer) => layer.aliases ?? []))]
-    this.aliases = aliases.length > 1 ? new Map(aliases.flatMap((each) => [...each])) : aliases[0]
-  }
-
-  namesOf(name: string): AliasPair | undefined {
-    return this.aliases?.get(name)
   }
 
   winnerOf(name: string): Definition | undefined {
@@ -99,9 +90,5 @@ export class JoinedStack implements Stack {
 
   typeIn(name: string): ValueType | undefined {
     return this.first.typeIn(name) ?? this.second.typeIn(name)
-  }
-
-  namesOf(name: string): AliasPair | undefined {
-    return this.first.namesOf(name) ?? this.second.namesOf(name)
   }
 }

@@ -129,8 +129,6 @@ await build({
   supported: { 'dynamic-import': false },
   plugins: [builtProgram],
 })
-// The former name of the entry point, for users who run it by path.
-writeFileSync(join(out, 'cli.js'), "#!/usr/bin/env node\nimport './cli.cjs'\n")
 await build({
   ...common,
   entryPoints: { main: 'scripts/bundle/built-main.ts' },

@@ -33,7 +33,6 @@ Roles [add functions](role-code.md). These of the shipped roles are public:
 | \`k3sArgs(text)\` | Join k3s arguments that are written on several lines with a backslash at the end of each. |
 | \`k3sFlags(text)\` | Convert k3s arguments to the settings that config.yaml would have. |
 | \`k3sEnvironment(lines, direct)\` | The lines of the environment file of k3s, from lines NAME=value. If they set a proxy, NO_PROXY is added for addresses that need none. |
-| \`k3sBatches(agents, limit, total)\` | Sizes of the batches in which agents ({ zone, runs }) restart. A batch has at most limit running agents (a number, or a percentage of total), all of one zone. |
 | \`k3sUrl(address, port)\` | The URL of a k3s server. IPv6 addresses get brackets. |
 
 ## From Jinja

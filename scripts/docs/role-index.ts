@@ -19,7 +19,6 @@ const ways = [
 /** The purposes of the roles that have no argument spec. */
 const purposes: Readonly<Record<string, string>> = {
   kube_modules: 'The modules for Kubernetes and Helm.',
-  tsplay_aliases: 'The former names of roles, variables, playbooks, modules and functions.',
 }
 
 export function roleIndexPage(): string {
@@ -45,7 +44,7 @@ export function roleIndexPage(): string {
       ...roles.filter((role) => layerOf(role) === layer).map((role) => rowOf(role, sources)),
     ]),
     '\n## Exceptions',
-    '`kube_distribution` dispatches to both distributions, and any role may load `tsplay_aliases`.',
+    '`kube_distribution` dispatches to both distributions.',
     '',
   ].join('\n')
 }

@@ -8,10 +8,10 @@ const end = '<!-- /variables -->'
 const repoRoot = new URL('../../', import.meta.url)
 const read = (path: string): string => readFileSync(new URL(path, repoRoot), 'utf8')
 
-/** Returns the names of the shipped roles, except those that only provide modules and aliases. */
+/** Returns the names of the shipped roles, except those that only provide modules. */
 export const shippedRoles = (): string[] =>
   readdirSync(new URL('roles/', repoRoot)).filter(
-    (role) => !['tsplay_aliases', 'kube_modules', 'README.md'].includes(role),
+    (role) => !['kube_modules', 'names.json', 'README.md'].includes(role),
   )
 
 /**

@@ -1,7 +1,6 @@
 import { posix } from 'node:path'
 import type { SourceFile } from '../../runner/source.js'
 import {
-  aliases,
   child,
   oncePerFile,
   type Problem,
@@ -43,14 +42,8 @@ export const layers: readonly Layer[] = [
     roles: /^kube_/,
     uses: ['Core', 'Host'],
   },
-  { name: 'k3s', purpose: 'What only k3s needs.', roles: /^k3s_(?!health$)/, uses: shared },
+  { name: 'k3s', purpose: 'What only k3s needs.', roles: /^k3s_/, uses: shared },
   { name: 'kubeadm', purpose: 'What only kubeadm needs.', roles: /^kubeadm_/, uses: shared },
-  {
-    name: 'Compatibility',
-    purpose: 'For copies of earlier playbooks and roles.',
-    roles: /^(k3s_health|tsplay_aliases)$/,
-    uses: [...shared, 'k3s', 'kubeadm'],
-  },
 ]
 
 export const layerOf = (role: string): Layer | undefined => layers.find(({ roles }) => roles.test(role))
@@ -97,7 +90,7 @@ export function layerProblems(sources: Sources): Problem[] {
 
 function isRestricted(use: Use): boolean {
   const isDispatch = use.from === 'kube_distribution' && /^(k3s|kubeadm)_/.test(use.to)
-  return use.from !== use.to && use.to !== aliases && !isDispatch
+  return use.from !== use.to && !isDispatch
 }
 
 function layerProblem({ from, to, at }: Use): Problem[] {

@@ -1,7 +1,7 @@
 import { playbookVariables } from '../../runner/run-names.js'
 import { magicNames } from '../../runner/vars/magic.js'
 import { type Declaration, declarationsIn, isFromUser } from './declarations.js'
-import { aliases, interfaceOf, oncePerFile, type Problem, placeOf, roleOf, type Sources } from './sources.js'
+import { interfaceOf, oncePerFile, type Problem, placeOf, roleOf, type Sources } from './sources.js'
 import { type Value, valuesIn } from './values.js'
 
 /** Where each name is declared and set. */
@@ -27,7 +27,7 @@ const setterOf = ({ span }: Value): string => roleOf(span.file.path)
 export function undeclaredRead(name: string, reader: string, { set }: Names): string {
   if (magicNames.has(name) || name.startsWith('ansible_'))
     return `if the engine knows '${name}', add its type in scripts/roles/globals.ts`
-  const value = set.get(name)?.find((each) => setterOf(each) !== aliases)
+  const value = set.get(name)?.[0]
   if (!value)
     return `nothing sets '${name}'. Correct the name; if users set it, add it to the role's meta/argument_specs.yaml or the playbook's options`
   const kind = /\/(vars|defaults)\//.test(value.span.file.path) ? 'Variables' : 'Results'
@@ -57,9 +57,8 @@ export function nameProblems(sources: Sources): Problem[] {
     for (const value of values) {
       const role = setterOf(value)
       const report = (message: string) => problems.push({ at: placeOf(value.span), message })
-      if (role === aliases) continue
       if (value.isPartParameter) report(`declare the parameter '${name}' in Params of ${interfaceOf(role)}`)
-      else if (!reads(role, name) && !reads(aliases, name))
+      else if (!reads(role, name))
         report(
           `${role} sets '${name}', but does not read it. Correct or delete it, or declare it: in Results or Variables of ` +
             `${interfaceOf(role)}, or in Params of the role that gets it`,

@@ -9,7 +9,7 @@ import { importOf } from './declarations.js'
 import { type Context, translate } from './expression.js'
 import { codeFiles, environment, functionFiles, globalTypes } from './globals.js'
 import { byName, namesOf } from './names.js'
-import { aliases, placeOf, roleOf, type Sources, textOf } from './sources.js'
+import { placeOf, roleOf, type Sources, textOf } from './sources.js'
 import { type Origin, type Value, valuesIn } from './values.js'
 
 export interface Expression {
@@ -44,7 +44,7 @@ export function programOf(sources: Sources, instrument: Instrument = (code) => c
     isDeclared: (name) => globals.has(name),
     instrument,
   }
-  const roles = [...new Set(sources.map(({ path }) => roleOf(path)))].filter((role) => role !== aliases)
+  const roles = [...new Set(sources.map(({ path }) => roleOf(path)))]
   const valuesOf = (role: string) => sources.filter(({ path }) => roleOf(path) === role).flatMap(valuesIn)
   return [
     prelude,

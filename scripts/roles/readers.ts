@@ -1,6 +1,6 @@
 import { isFromUser } from './declarations.js'
 import { namesOf } from './names.js'
-import { aliases, interfaceOf, type Problem, placeOf, roleOf, type Sources } from './sources.js'
+import { interfaceOf, type Problem, placeOf, roleOf, type Sources } from './sources.js'
 
 /** Returns the text in the brackets that open at `start`. */
 function enclosed(text: string, start: number): string {
@@ -28,7 +28,7 @@ export function readerProblems(sources: Sources): Problem[] {
   const problems: Problem[] = []
   for (const file of sources) {
     const reader = roleOf(file.path)
-    if (!file.path.endsWith('.ts') || reader === aliases) continue
+    if (!file.path.endsWith('.ts')) continue
     for (const start of hostTypesIn(file.text))
       for (const { 1: name = '', index } of enclosed(file.text, start).matchAll(/\b(\w+_\w+)\??:/g)) {
         const declarations = declared.get(name) ?? []

@@ -25,9 +25,6 @@ export function readSources(): Sources {
     .map((path) => ({ path, text: readFileSync(`${root}/${path}`, 'utf8') }))
 }
 
-/** The role that translates names for copies of earlier releases. It may read any name, and is not compiled. */
-export const aliases = 'tsplay_aliases'
-
 /** Returns the role of a path. All playbooks together count as the role `playbooks`. */
 export const roleOf = (path: string): string => /^roles\/(\w+)/.exec(path)?.[1] ?? 'playbooks'
 

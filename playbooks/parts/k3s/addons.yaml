@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Applies the labels, taints and addons of the inventory.
+  tsplay_version: 0.9.0-dev
 
 - name: Apply the addons
   hosts: <%= k3s_hosts %>

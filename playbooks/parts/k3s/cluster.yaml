@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Starts the nodes, and restarts those whose configuration or binary has changed.
+  tsplay_version: 0.9.0-dev
 
 - name: Plan the changes
   hosts: <%= k3s_hosts %>

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Checks and prepares the hosts. No running node is restarted.
+  tsplay_version: 0.9.0-dev
 
 - name: Prepare the nodes
   hosts: <%= k3s_hosts %>

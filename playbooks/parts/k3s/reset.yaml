@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Removes the cluster from its hosts, after reset.yaml has asked for confirmation.
+  tsplay_version: 0.9.0-dev
 
 - name: Check that the hosts are safe to reset
   hosts: <%= k3s_hosts %>
@@ -8,10 +9,6 @@
   any_errors_fatal: true
   tasks:
     - import_role: { name: k3s_reset, tasks_from: switches }
-
-    # Copies of earlier versions of reset.yaml have not run the checks.
-    - include_role: { name: kube_reset }
-      when: vars.kube_reset_volumes === undefined
 
 # All hosts run in parallel. The order does not matter, because no step needs the API server.
 - name: Remove k3s

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Joins the hosts that scale.yaml has selected.
+  tsplay_version: 0.9.0-dev
 
 - name: Join servers, one at a time
   vars: { kube_phase: k3s-servers }

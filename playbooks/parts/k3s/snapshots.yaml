@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Lists the etcd snapshots and the SQLite copies.
+  tsplay_version: 0.9.0-dev
 
 - name: Snapshots
   hosts: <%= k3s_server_hosts %>

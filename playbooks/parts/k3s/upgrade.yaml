@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Upgrades the servers one at a time, then the agents in batches.
+  tsplay_version: 0.9.0-dev
 
 - name: Find the hosts with k3s installed
   hosts: <%= k3s_hosts %>

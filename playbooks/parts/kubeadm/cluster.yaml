@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Creates or changes the cluster, joins new nodes, and installs the addons.
+  tsplay_version: 0.9.0-dev
 
 - name: Set up the etcd hosts
   hosts: <%= kubeadm_etcd_users %>

@@ -1,16 +1,13 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Removes the cluster from its hosts, after reset.yaml has asked for confirmation.
+  tsplay_version: 0.9.0-dev
 
-- name: Check that the hosts are safe to reset
+- name: Gather facts
   hosts: <%= kubeadm_hosts %>
   become: true
   gather_timeout: <%= cluster_facts_timeout %>
   any_errors_fatal: true
   roles: [kubeadm_cluster]
-  tasks:
-    # Copies of earlier versions of reset.yaml have not run the checks.
-    - include_role: { name: kube_reset }
-      when: vars.kube_reset_volumes === undefined
 
 - name: Check that the etcd hosts are safe to reset
   hosts: <%= kubeadm_etcd_users %>

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Joins the hosts that scale.yaml has selected.
+  tsplay_version: 0.9.0-dev
 
 - name: Install Kubernetes on the joining hosts
   hosts: <%= kube_joining.filter(host => kubeadm_nodes.includes(host)) %>

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Checks the hosts that scale.yaml has selected to join.
+  tsplay_version: 0.9.0-dev
 
 - name: Plan the joins
   hosts: <%= kube_checked_nodes.filter(host => kubeadm_nodes.includes(host)) %>

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Lists the scheduled backups.
+  tsplay_version: 0.9.0-dev
 
 - name: Snapshots
   hosts: <%= kubeadm_servers %>

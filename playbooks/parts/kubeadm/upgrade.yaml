@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Upgrades the servers one at a time, then the agents in batches.
+  tsplay_version: 0.9.0-dev
 
 - import_playbook: prepare.yaml
   vars: { kubeadm_mode: upgrade }

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Completes the plan of apply.yaml, and shows what still differs from the inventory.
+  tsplay_version: 0.9.0-dev
 
 - name: Show the result
   hosts: <%= kube_hosts %>

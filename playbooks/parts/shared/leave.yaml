@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Removes the nodes that kube_remove has planned and grouped, and uninstalls Kubernetes from their hosts. A node whose drain fails stays.
+  tsplay_version: 0.9.0-dev
 
 - name: Check the hosts to remove
   hosts: <%= kube_leaving %>

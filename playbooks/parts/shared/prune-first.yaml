@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Finds the nodes that you removed from the inventory, and removes those that are down. They would block etcd and the version skew.
+  tsplay_version: 0.9.0-dev
 
 - name: Find what left the inventory
   hosts: <%= kube_hosts %>

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Removes the working nodes that you removed from the inventory, unless a host has failed.
+  tsplay_version: 0.9.0-dev
 
 - name: Find the hosts of the nodes that leave
   hosts: <%= kube_hosts %>

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Removes the planned nodes, and stops the run if one stays. scale.yaml joins hosts between these steps.
+  tsplay_version: 0.9.0-dev
 
 - import_playbook: leave.yaml
 

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Chooses the hosts that join and leave, and groups them.
+  tsplay_version: 0.9.0-dev
 
 - name: Plan the change
   hosts: <%= kube_hosts %>

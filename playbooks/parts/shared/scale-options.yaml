@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Checks the pool and its size.
+  tsplay_version: 0.9.0-dev
 
 - name: Check the options
   hosts: <%= kube_hosts %>

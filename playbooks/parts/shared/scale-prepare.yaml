@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Prepares the hosts that join, and finds what former nodes have left.
+  tsplay_version: 0.9.0-dev
 
 - name: Prepare the joining hosts
   hosts: <%= kube_joining %>

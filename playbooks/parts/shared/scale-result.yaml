@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Reports the nodes, and fails if one has not left.
+  tsplay_version: 0.9.0-dev
 
 - name: Show the result
   hosts: <%= kube_hosts %>

@@ -166,20 +166,3 @@ export const kubeBlockedSshPorts = pure(
     firewall_ssh: SshAccess
   }) => ssh.needed.filter((port) => !ufwAdmits(present.rules, port, ssh.session)),
 )
-
-/** Whether ufw allows SSH, by port or by application name. Only copies of earlier roles use it. */
-export const kubeAllowsSsh = pure(
-  ({
-    firewall_now: present,
-    firewall_ssh_port: port,
-  }: {
-    firewall_now: { rules: readonly (UfwRule & { app: string })[] }
-    firewall_ssh_port: number
-  }) =>
-    present.rules.some(
-      (rule) =>
-        ['allow', 'limit'].includes(rule.action) &&
-        rule.direction === 'in' &&
-        (['ssh', 'openssh'].includes(rule.app.toLowerCase()) || rule.port.split(',').includes(String(port))),
-    ),
-)

@@ -1,7 +1,6 @@
 import { pure } from 'tsplay'
 import { helperText } from 'tsplay/kit'
 import { serverUrl } from 'tsplay/roles/kube_cluster/lib/address.js'
-import { agentsAtOnce, batchSizes } from 'tsplay/roles/kube_cluster/lib/batches.js'
 import { withNoProxy } from 'tsplay/roles/kube_cluster/lib/no-proxy.js'
 import { oneLine, readFlags } from 'tsplay/roles/kube_ownership/lib/k3s/flags.js'
 
@@ -12,10 +11,5 @@ export const k3sArgs = pure((args: unknown) => oneLine(helperText('k3sArgs', arg
 export const k3sFlags = pure((args: unknown) => readFlags(helperText('k3sFlags', args)))
 
 export const k3sEnvironment = pure(withNoProxy)
-
-export const k3sBatches = pure(
-  (agents: Parameters<typeof batchSizes>[0], limit: number | string, total: number) =>
-    batchSizes(agents, agentsAtOnce(limit, total)),
-)
 
 export const k3sUrl = pure((address: unknown, port: unknown) => serverUrl(String(address), String(port)))

@@ -40,6 +40,7 @@ argument_specs:
       k3s_disable: { type: list, elements: str, default: [], context: { place: servers }, description: 'Components of k3s that are not installed: traefik, servicelb, coredns, local-storage, metrics-server, runtimes, and from v1.37 gateway-api-crd.' }
       k3s_network_policy: { type: bool, default: true, context: { place: servers }, description: 'Whether k3s enforces network policies.' }
       k3s_cloud_controller: { type: bool, default: true, context: { place: servers }, description: "Whether k3s's own cloud controller runs." }
+      k3s_health_timeout: { type: int, description: 'Seconds to wait for an API server to respond. Default: 15, times cluster_timeout_factor.' }
       k3s_helm_controller: { type: bool, default: true, context: { place: servers }, description: Whether k3s installs charts. }
       k3s_kube_proxy: { type: bool, default: true, description: 'Whether kube-proxy runs. Some network plugins replace it.' }
       k3s_upgrade_rollback: { type: bool, default: false, description: 'Whether a node returns to its previous version if the new one does not start.' }

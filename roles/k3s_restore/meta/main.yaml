@@ -1,3 +1,4 @@
+tsplay_version: 0.9.0-dev
 dependencies:
   - k3s_cluster
   - k3s_s3

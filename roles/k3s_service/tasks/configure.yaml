@@ -14,7 +14,7 @@
     group: root
     # The user may have written the file before k3s was installed.
     backup: <%= facts.k3s.role === null && !facts.k3s.managed && vars.k3s_config_file === undefined %>
-    diff_mask: <%= kubeSecretPatterns() %>
+    diff_mask: ['[:secrets:]']
   register: k3s_config_file
 
 - name: Delete the settings of an upgrade, which config.yaml now has
@@ -28,7 +28,7 @@
     mode: <%= item.mode %>
     owner: root
     group: root
-    diff_mask: <%= kubeSecretPatterns() %>
+    diff_mask: ['[:secrets:]']
   loop: <%= k3s_service_files.filter(file => !k3s_secret_templates.includes(file.src)) %>
   loop_control: { label: <%= item.dest %> }
 

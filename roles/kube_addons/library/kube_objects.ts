@@ -6,7 +6,6 @@ import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
 import { changeOf } from 'tsplay/roles/kube_modules/lib/object-plan.js'
 import { objectProblems } from 'tsplay/roles/kube_plan/lib/rules/approval.js'
 import type { Extras, PlannedObject } from 'tsplay/roles/kube_plan/lib/summary.js'
-import * as summary from 'tsplay/roles/kube_plan/lib/summary.js'
 import { objectLine } from 'tsplay/roles/kube_plan/lib/text.js'
 import { archiveDigest } from '../lib/chart/archive.js'
 import { inputDigest, type RequestArgs, requestArgs, requestOf } from '../lib/input/request.js'
@@ -42,17 +41,10 @@ const clientOf = (host: ProbeHost, { kubectl, timeout }: RequestArgs): Client =>
   timeout,
 })
 
-const shownObject = (object: PlannedObject): PlannedObject => {
-  const { name, note, keys, loses } = object
-  const action = object.action === 'await' && !summary.takesWaits ? 'change' : object.action
-  return summary.takesSources ? { ...object, action } : { action, name, note, keys, loses }
-}
-
 /** Returns each warning once. */
-function shownWarnings(warnings: readonly Reason[]): Reason[] {
-  const byText = new Map(warnings.map((warning) => [problemText(warning), warning]))
-  return [...(summary.takesSources ? byText.values() : byText.keys())]
-}
+const shownWarnings = (warnings: readonly Reason[]): Reason[] => [
+  ...new Map(warnings.map((warning) => [problemText(warning), warning])).values(),
+]
 
 function approvalProblems(
   { approved }: RequestArgs,
@@ -187,7 +179,7 @@ export const kubeObjects = defineModule({
   },
   resultIsPlan: true,
   result: (_args, { objects, inputs, warnings, planned }) => ({
-    objects: objects.map(shownObject),
+    objects: objects,
     inputs,
     // Only a command has a section for losses.
     notes: shownWarnings([...warnings, ...(planned?.plan.risks ?? [])]),

@@ -27,7 +27,7 @@ interface Variables extends OwnFacts<{ readonly network?: NetworkFacts }> {
   kube_address_probe?: TaskResult
   kube_found_addresses?: Results['kube_found_addresses']
   kube_networks: ClusterVariables['kube_networks']
-  kube_own_network?: ClusterVariables['kube_own_network']
+  kube_own_network: ClusterVariables['kube_own_network']
 }
 
 /** The hosts with facts, and the little that tells whether their addresses are open. */
@@ -63,12 +63,11 @@ export const kubeAddressNodes = pure(
       return {
         ...node,
         server: servers.includes(node.host),
-        // A copy of an earlier role of the distribution lacks the variable, and chooses as it did.
-        isFixed: isSet || (own?.vpn ?? true),
-        given: own?.given ?? { address: null, card: null },
+        isFixed: isSet || own.vpn,
+        given: own.given,
         families,
         byDefault: (families[0] === 6 ? network.default_ipv6 : network.default_ipv4).address,
-        installed: own?.installed ?? null,
+        installed: own.installed,
       }
     }),
 )

@@ -13,7 +13,7 @@ cluster_facts_timeout: <%= 30 * cluster_timeout_factor %>
 cluster_package_lock_timeout: <%= 600 * cluster_timeout_factor %>
 cluster_api_timeout: <%= 60 * cluster_timeout_factor %>
 
-cluster_node_ip: <%= kube_found_addresses[inventory_hostname]?.node_ip ?? null %>
+cluster_node_ip: <%= vars.k3s_node_ip ?? kube_found_addresses[inventory_hostname]?.node_ip ?? null %>
 cluster_node_network: null
 cluster_node_labels: {}
 cluster_node_taints: null

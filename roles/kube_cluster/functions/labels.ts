@@ -3,8 +3,6 @@ import { combine } from 'tsplay/kit'
 import { wantedTaints } from '../lib/marks.js'
 import type { Hosts, HostVars, Text } from '../lib/types.js'
 
-// The input key k3s_node_taints keeps its old name, because users' copies of older roles call these functions.
-
 /** Returns a node's desired labels; `null` removes one. `cluster_node_labels` overrides the zone and region variables. */
 export const kubeWantedLabels = pure(
   (input: {
@@ -63,7 +61,7 @@ export const kubeKubeletLabels = pure(
 /** Returns the taints that a node registers with, including those of the distribution, or null if taints are not managed. */
 export const kubeWantedTaints = pure(
   (input: {
-    k3s_node_taints: readonly string[] | null
+    cluster_node_taints: readonly string[] | null
     kube_own_taints: Readonly<Record<string, boolean>>
-  }) => wantedTaints(input.k3s_node_taints, input.kube_own_taints),
+  }) => wantedTaints(input.cluster_node_taints, input.kube_own_taints),
 )

@@ -95,9 +95,3 @@ function agentlessNode({ healthy, ...member }: ServerAnswer['agentless'][number]
   const addresses = [member.address]
   return { ...agentlessDefaults, name, addresses, ready: healthy, voter: !member.learner, etcd: true, member }
 }
-
-/** Returns the inventory host of a single node, or null. Copies of earlier roles import it. */
-export const hostOf = (
-  node: Pick<KnownNode, 'name' | 'addresses'>,
-  hosts: readonly InventoryHost[],
-): string | null => matchHosts([node], hosts)[0]!.host

@@ -5,12 +5,11 @@ import { clientUrlFindings } from '../lib/client-url.js'
 import { clusterOf } from '../lib/cluster.js'
 import { componentFindings } from '../lib/components.js'
 import { consentFindings } from '../lib/consent.js'
-import { copyFindings } from '../lib/copies.js'
 import { dnsFindings } from '../lib/dns.js'
 import { groupFindings } from '../lib/groups.js'
 import { ingressFindings } from '../lib/ingress.js'
 import { installerFindings } from '../lib/installers.js'
-import { nameFindings } from '../lib/names.js'
+import { nameFindings, sharedFindings } from '../lib/names.js'
 import { isForOthers, placeFinding } from '../lib/places.js'
 import { poolFindings } from '../lib/pools.js'
 import { valueFindings } from '../lib/values.js'
@@ -34,10 +33,12 @@ export const kubeInventoryFindings: Check = (input) => {
     ...poolFindings(cluster),
     ...dnsFindings(cluster),
     ...componentFindings(cluster),
-    ...copyFindings(cluster),
     ...ingressFindings(cluster),
     ...backupFindings(cluster),
     ...clientUrlFindings(cluster),
     ...consentFindings(cluster),
   ]
 }
+
+/** The role kube_cluster lists this check, so it also protects the user's own playbooks. */
+export const kubeSharedSettings: Check = (input) => sharedFindings(clusterOf(input))

@@ -7,7 +7,7 @@ export type Distribution = 'k3s' | 'kubeadm'
 
 /** A documented variable. `context` of its argument spec can have `place` and `distribution`. */
 export interface Variable {
-  /** The current name. */
+  /** Our name, also for the variable of another installer. */
   readonly name: string
   readonly option: ArgumentOption
   readonly roles: readonly string[]
@@ -62,7 +62,7 @@ function variableOf(setting: Setting, input: CheckInput, isKubespray: boolean): 
   const equivalent = equivalents.get(setting.name)
   // Where ours is set, the name of another installer is free for the user.
   if (equivalent && setting.hosts.some((host) => input.settingOf(host, equivalent))) return undefined
-  const name = input.currentNames.get(setting.name) ?? equivalent ?? setting.name
+  const name = equivalent ?? setting.name
   const documented = input.documented.get(name)
   // Up to v2.26, kubespray has a mapping of this name. The translation replaces it.
   if (!documented || (isKubespray && name === 'kubeadm_patches')) return undefined

@@ -6,6 +6,7 @@ export const equivalents: ReadonlyMap<string, string> = new Map([
   ['k3s_control_token', 'token'],
   ['k3s_server', 'server_config_yaml'],
   ['k3s_agent', 'agent_config_yaml'],
+  ['k3s_node_ip', 'cluster_node_ip'],
   ['k3s_install_dir', 'k3s_bin_dir'],
   ['proxy_env', 'extra_install_envs'],
 ])

@@ -6,16 +6,13 @@ import { isSeenDown } from 'tsplay/roles/kube_node/lib/readiness.js'
 import type { State } from 'tsplay/roles/kube_state/lib/state.js'
 import type { Params } from '../interface.js'
 
-// The input k3s_drain is kube_drain: the user's cluster_drain with defaults. k3s_drain_timeout is cluster_drain_timeout.
-// Both keep their old names, because users' copies of older roles call these functions.
-
 const withTimeout = (options: object, timeout: number | string | null): object =>
   timeout === null ? options : { ...options, timeout: Number(timeout) }
 
 /** Returns the `drain` argument of k8s_node for a restart of this host. */
 export const kubeDrainOptions = pure(
-  (input: { k3s_drain: object; k3s_drain_timeout: number | string | null }) =>
-    withTimeout(input.k3s_drain, input.k3s_drain_timeout),
+  (input: { kube_drain: object; cluster_drain_timeout: number | string | null }) =>
+    withTimeout(input.kube_drain, input.cluster_drain_timeout),
 )
 
 /** Returns the nodes to drain before removal, with their drain options. Skips down nodes, whose pods cannot be stopped. */
@@ -24,8 +21,8 @@ export const kubeRemovalDrains = pure(
     kube_removal: Removal
     kube_state?: Pick<State, 'hosts'>
     hostvars: HostVars<Pick<Params, 'kube_leaving_down'> & Pick<ClusterVariables, 'kube_drain'>>
-    k3s_drain: object
-    k3s_drain_timeout: number | string | null
+    kube_drain: object
+    cluster_drain_timeout: number | string | null
   }) =>
     input.kube_removal.leave.flatMap(({ name, host, ready, cordoned, version }) => {
       const hostVars = host === null ? undefined : input.hostvars[host]!
@@ -39,9 +36,9 @@ export const kubeRemovalDrains = pure(
           // kubectl's --force, for pods without a controller. It is not --force-drain.
           force: true,
           ...(isStopped && { skip_wait_for_delete_timeout: 1 }),
-          ...(hostVars?.kube_drain ?? input.k3s_drain),
+          ...(hostVars?.kube_drain ?? input.kube_drain),
         },
-        input.k3s_drain_timeout,
+        input.cluster_drain_timeout,
       )
       return [{ name, host, cordoned, drain }]
     }),

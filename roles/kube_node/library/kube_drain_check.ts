@@ -21,17 +21,17 @@ export const kubeDrainCheckModule = defineControl({
   name: 'kube_drain_check',
   doc: {
     summary: 'Check the drain options and the hooks of a node, before any node is changed',
-    examples: ['- kube_drain_check: { k3s_drain: { timeout: 60 } }'],
+    examples: ['- kube_drain_check: { drain: { timeout: 60 } }'],
   },
   args: z.strictObject({
-    k3s_drain: z.record(z.string(), z.unknown()).describe('As `drain` of `k8s_node`.'),
+    drain: z.record(z.string(), z.unknown()).describe('As `drain` of `k8s_node`.'),
     hooks: z
       .record(z.string(), path)
       .default({})
       .describe('Task files on the controller, by the names of their variables.'),
   }),
   readOnly: true,
-  async run({ k3s_drain: options, hooks }, { files }) {
+  async run({ drain: options, hooks }, { files }) {
     const problems = drainArgs.safeParse(options).error?.issues.flatMap(optionProblems)
     if (problems) throw new ModuleFailure(problems)
     for (const [name, file] of Object.entries(hooks))

@@ -4,9 +4,6 @@ import { commandLine, joinWords } from 'tsplay/kit'
 import { kubeControllerPath } from 'tsplay/roles/kube_cluster/functions/paths.js'
 import type { Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 
-/** The `diff_mask` of files with settings. It keeps their secrets hidden in a user's copy of the role, too. */
-export const kubeSecretPatterns = pure(() => ['[:secrets:]'])
-
 const shellWord = (word: string): string => (/^[\w@+=:,./-]+$/.test(word) ? word : joinWords([word]))
 
 /** Returns the commands that show how to use kubectl. If `kubeconfig` is set, the run has already written that file. */

@@ -106,12 +106,7 @@ export const kubePlanSummary = pure(
     const warnings = [...new Set([...skipped.map(({ warning }) => warning), ...others])]
     const objects = extras.flatMap((each) => each.objects ?? [])
     const inputs = extras.findLast((each) => each.inputs)?.inputs
-    const keyOf = ({ action, nodes, note }: Recorded): string => JSON.stringify([action, nodes, note])
-    // A copy of an earlier playbook plans a node again in its turn.
-    const keys = new Set(planned.map(keyOf))
-    const recorded = all
-      .flatMap((host) => hostvars[host]!.kube_plan_steps ?? [])
-      .map((entry): Recorded => (keys.has(keyOf(entry)) ? { ...entry, action: 'none' } : entry))
+    const recorded = all.flatMap((host) => hostvars[host]!.kube_plan_steps ?? [])
     const failed = all.filter((host) => !active.has(host))
     const data: Summary = {
       ...summaryOf([...recorded, ...planned]),

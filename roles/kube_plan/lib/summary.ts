@@ -28,12 +28,6 @@ export interface PlannedObject {
   readonly version?: string | undefined
 }
 
-/** Tells other roles that kube_plan_extras takes sources, charts and problems. A copy of 0.6.0 rejects them. */
-export const takesSources = true
-
-/** Likewise for the action `await`, which a copy of 0.7.0 rejects. */
-export const takesWaits = true
-
 /** The parts of a plan that concern no step of a node. */
 export interface Extras {
   readonly objects?: readonly PlannedObject[]

@@ -1,5 +1,5 @@
 import { defineControl, z } from 'tsplay'
-import { bool, text } from 'tsplay/kit'
+import { text } from 'tsplay/kit'
 import { actions } from 'tsplay/roles/kube_state/lib/request.js'
 import { setting } from '../lib/arguments.js'
 import { withEntries } from '../lib/record.js'
@@ -15,7 +15,6 @@ export const kubePlanStep = defineControl({
     action: z.enum(actions).default('none').describe('The step. `none` records only settings.'),
     nodes: z.array(text).optional().describe('The nodes of the step. Default: this host.'),
     note: text.nullable().default(null).describe('A detail, shown in parentheses.'),
-    decides: bool.default(false).describe('Replace the step `unknown` that the host has recorded.'),
     settings: z
       .array(setting)
       .default([])
@@ -24,8 +23,8 @@ export const kubePlanStep = defineControl({
       ),
   }),
   sets: ['kube_plan_steps'],
-  run({ nodes, decides, ...step }, control) {
+  run({ nodes, ...step }, control) {
     const steps = withEntries(control, [{ ...step, nodes: nodes ?? [control.host] }])
-    return { facts: { kube_plan_steps: steps.filter(({ action }) => !decides || action !== 'unknown') } }
+    return { facts: { kube_plan_steps: steps } }
   },
 })

@@ -10,10 +10,9 @@ kube_holds_server: <%= kubeHoldsServer(kube_leaving_node, kube_removal, kube_sta
 
 # kube_node/functions/drain.ts chooses the options of each drain.
 kube_removal_drains: >-
-  <%= kubeRemovalDrains({ kube_removal, kube_state, hostvars, k3s_drain: kube_drain, k3s_drain_timeout: cluster_drain_timeout }) %>
+  <%= kubeRemovalDrains({ kube_removal, kube_state, hostvars, kube_drain, cluster_drain_timeout }) %>
 kube_removal_cordons: <%= kubeRemovalCordons(kube_removal, kube_removal_drains) %>
-kube_forces_only_drain: <%= toBool(vars.cluster_force_drain ?? false) %>
-kube_passes_drain: <%= cluster_remove_force || kube_forces_only_drain %>
+kube_passes_drain: <%= cluster_remove_force || toBool(vars.cluster_force_drain ?? false) %>
 kube_failed_drains: <%= kubeFailedDrains(vars.kube_drained, kube_passes_drain, vars.kube_undrained_readiness) %>
 kube_not_drained: <%= kube_failed_drains.names %>
 kube_removal_outcome: <%= kubeRemovalOutcome(kube_removal.leave, kube_removal_cordons.own, vars.kube_removed, ansible_check_mode) %>

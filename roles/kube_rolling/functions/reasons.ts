@@ -1,14 +1,10 @@
 import { pure } from 'tsplay'
-import { formerReasons } from 'tsplay/roles/tsplay_aliases/lib/former-reasons.js'
 import type { Results } from '../interface.js'
 import { changedPaths, isDropIn, type RestartReason } from '../lib/reasons.js'
 
 type Host = Partial<Pick<Results, 'kube_restart_reasons'>>
 
-function reasonsOf(host: Host): RestartReason[] {
-  const listed = host.kube_restart_reasons ?? []
-  return [...listed, ...formerReasons(host).filter(({ name }) => !listed.some((each) => each.name === name))]
-}
+const reasonsOf = (host: Host): readonly RestartReason[] => host.kube_restart_reasons ?? []
 
 /** Returns the names of the open reasons for one kind of restart. */
 export const kubeRestartReasons = pure((host: Host, kind: RestartReason['needs']): string[] =>

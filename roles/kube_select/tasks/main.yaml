@@ -3,7 +3,7 @@
     answers: <%= kube_answers %>
     hosts: <%= kube_inventory_hosts %>
     names: <%= kubeNodeNames(vars.cluster_named_nodes) %>
-    etcd_hosts: <%= vars.kubeadm_etcd_hosts ?? [] %>
+    etcd_hosts: <%= kube_etcd_hosts %>
     active: <%= ansible_play_hosts_all %>
   run_once: true
   register: kube_selection

@@ -2,10 +2,10 @@ import type { Release } from 'tsplay/roles/kube_cluster/lib/releases.js'
 import type { Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { PhaseName } from './phase-names.js'
 
-/** `none` is no step. `wait` finishes a step of an interrupted run, and `check` repeats a check. Only copies of earlier roles record `unknown`. */
+/** `none` is no step. `wait` finishes a step of an interrupted run, and `check` repeats a check. */
 export const actions = [
   ...['create', 'join', 'adopt', 'snapshot', 'drain', 'restart', 'start', 'stop', 'reboot', 'update', 'wait'],
-  ...['configure', 'restore', 'leave', 'wipe', 'check', 'unknown', 'none'],
+  ...['configure', 'restore', 'leave', 'wipe', 'check', 'none'],
 ] as const
 
 /** A changed setting with its old and new value. Both are omitted for a file whose content is hidden. */

@@ -7,7 +7,14 @@ import {
   kubeExpandDirectories,
 } from 'tsplay/roles/kube_addons/functions/manifests.js'
 import { objectsOf } from 'tsplay/roles/kube_addons/lib/input/request.js'
-import * as kinds from 'tsplay/roles/kube_addons/lib/kinds.js'
+import {
+  addonOf,
+  chartSpec,
+  configOf,
+  firstConfigsFile,
+  isChartConfig,
+  packagedChart,
+} from 'tsplay/roles/kube_addons/lib/kinds.js'
 import { isOlder } from 'tsplay/roles/kube_cluster/lib/releases.js'
 import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
 
@@ -40,14 +47,14 @@ export function kubeChartConfigs(
   return [
     ...k3sTraefikValues({ k3s_traefik_values: values ?? null }).flatMap(({ objects }) => objects),
     ...ofManifests.filter(({ state }) => state === 'present').flatMap(objectsOf),
-  ].filter((object) => kinds.isChartConfig(object) && object.metadata.namespace === 'kube-system')
+  ].filter((object) => isChartConfig(object) && object.metadata.namespace === 'kube-system')
 }
 
 const configFor = (name: string, configs: readonly KubeObject[]): KubeObject | undefined =>
   configs.find(({ metadata }) => metadata.name === name)
 
 export const kubeTraefikValuesText = pure((...lists: (readonly KubeObject[])[]): string | null => {
-  const { valuesContent } = kinds.chartSpec(configFor('traefik', lists.flat()))
+  const { valuesContent } = chartSpec(configFor('traefik', lists.flat()))
   return typeof valuesContent === 'string' ? valuesContent : null
 })
 
@@ -63,8 +70,8 @@ const hasRetry = (release: string): boolean =>
     retrySince.find((first) => first.split('.')[1] === release.split('.')[1]) ?? retrySince.at(-1)!,
   )
 
-/** The name of the file in `server/manifests`, or null with a copy of kube_addons that would not take its objects over. */
-export const kubeFirstConfigsFile = pure((): string | null => kinds.firstConfigsFile ?? null)
+/** The name of the file in `server/manifests`. */
+export const kubeFirstConfigsFile = pure((): string => firstConfigsFile)
 
 /**
  * Returns the HelmChartConfigs of a new cluster exactly as kube_addons would write them, so that Helm runs once.
@@ -81,14 +88,14 @@ export const kubeFirstConfigs = pure(
       .flatMap((name) => {
         const found = configFor(name, requested)
         // The Job would wait for its Secrets.
-        const own = kinds.chartSpec(found).valuesSecrets ? undefined : found
+        const own = chartSpec(found).valuesSecrets ? undefined : found
         if (configFor(name, ofFiles) || (!own && hasRetry(release))) return []
-        const spec = { failurePolicy: hasRetry(release) ? 'retry' : 'abort', ...kinds.chartSpec(own) }
-        const config = { ...(own ?? kinds.configOf(kinds.packagedChart(name))), spec }
+        const spec = { failurePolicy: hasRetry(release) ? 'retry' : 'abort', ...chartSpec(own) }
+        const config = { ...(own ?? configOf(packagedChart(name))), spec }
         const annotations = {
           ...config.metadata.annotations,
           // kube_addons knows its objects by this mark, which k3s sets too.
-          'objectset.rio.cattle.io/owner-name': kinds.addonOf(kinds.firstConfigsFile).metadata.name,
+          'objectset.rio.cattle.io/owner-name': addonOf(firstConfigsFile).metadata.name,
           'kubectl.kubernetes.io/last-applied-configuration': JSON.stringify(config),
         }
         return `---\n${JSON.stringify({ ...config, metadata: { ...config.metadata, annotations } })}\n`

@@ -113,9 +113,6 @@ export function upgradeDocument(node: NodeSettings): Settings {
 export const yamlOf = (...documents: readonly unknown[]): string =>
   documents.map((document) => `${toYaml(document)}\n`).join('---\n')
 
-/** Copies of earlier roles import it from here. */
-export { unitWord }
-
 /** Returns the kubelet's unit and configuration drop-ins, in the order in which the `kubelet_files` fact hashes them. */
 export function kubeletFiles(node: NodeSettings): { dest: string; content: string }[] {
   const flags = argumentList({

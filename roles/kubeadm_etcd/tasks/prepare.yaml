@@ -14,7 +14,7 @@
       copy: { src: etcdctl.sh, dest: /opt/tsplay-etcd/etcdctl, mode: '0755' }
 
     - name: Write the next unit of etcd
-      copy: { content: <%= kubeadm_etcd_wanted.unit %>, dest: /etc/tsplay-etcd/wanted.service, mode: '0644', diff_mask: <%= kubeSecretPatterns() %> }
+      copy: { content: <%= kubeadm_etcd_wanted.unit %>, dest: /etc/tsplay-etcd/wanted.service, mode: '0644', diff_mask: ['[:secrets:]'] }
 
 - include_tasks: sign.yaml
   when: kubeadm_etcd_plan.certified.length > 0

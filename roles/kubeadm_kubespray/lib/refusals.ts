@@ -16,7 +16,7 @@ const restricted: Readonly<Record<string, readonly [string | boolean, string]>> 
 /** Finds kubespray features that would be lost because a tsplay variable overrides the translated value. */
 function conflicts(read: Read): (string | false)[] {
   const has = (name: string) => read<unknown>(name, undefined) !== undefined
-  const charts = read<readonly Settings[] | undefined>('cluster_charts', read('k3s_charts', undefined))
+  const charts = read<readonly Settings[] | undefined>('cluster_charts', undefined)
   return [
     isOn(read('kubernetes_audit', false)) &&
       (has('kubeadm_files') || has('kubeadm_cluster_config')) &&

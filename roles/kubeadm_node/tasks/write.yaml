@@ -1,6 +1,6 @@
 # Writes the files in kubeadm_files_to_write, and deletes all others in the directory kubeadm_prune_dir.
 - name: Write the configuration
-  copy: { content: <%= item.content %>, dest: <%= item.dest %>, mode: '0600', diff_mask: <%= kubeSecretPatterns() %> }
+  copy: { content: <%= item.content %>, dest: <%= item.dest %>, mode: '0600', diff_mask: ['[:secrets:]'] }
   loop: <%= kubeadm_files_to_write %>
   loop_control: { label: <%= item.dest %> }
   no_log: <%= vars.kubeadm_is_secret ?? false %>

@@ -1,2 +1,3 @@
+tsplay_version: 0.9.0-dev
 dependencies:
   - kubeadm_cluster

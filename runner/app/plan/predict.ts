@@ -72,11 +72,7 @@ function conclude(
   const plan = completePlan({ ...outline, warnings }, findings)
   const isComplete = exitCode === exitCodes.ok || exitCode === exitCodes.wouldChange
   const failed = Object.keys(stats).filter((host) => hasFailed(stats[host]!))
-  const all = [
-    // A copy of earlier roles describes its plan only as text.
-    ...(own && !own.outline ? own.lines.map((text) => ({ text, isVerbatim: true })) : []),
-    ...planRows(plan, options.verbosity > 0),
-  ]
+  const all = planRows(plan, options.verbosity > 0)
   const incomplete = `Incomplete: the check ${failed.length > 0 ? `failed on ${hostList(failed)}` : 'has stopped'}.`
   const rows = (isComplete ? all : all.with(-1, { text: incomplete })).map((row) => ({
     ...row,

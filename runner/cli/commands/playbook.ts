@@ -77,7 +77,7 @@ function parse(command: PlaybookCommand, argv: readonly string[], cwd: string) {
   const options: AppOptions = {
     ...run,
     review: run.check ? header.plan && 'show' : asks ? consent : undefined,
-    // A user's copy may not name its confirmation.
+    // A user's replacement may not name its confirmation.
     asksForName: header.plan === 'confirm' && !run.check && !partial && !replacementOf(playbook, cwd),
     result: resultFormat({ flags, hasResult }, run, values.output),
     planFile: plan,

@@ -1,24 +1,11 @@
 import { usage } from '../../errors.js'
-import type { PlaybookHeader } from '../../playbook/header.js'
 import type { TypedOption } from '../../playbook/header-options.js'
-import { type Flags, flagsOf, placeholderOf } from './table.js'
+import { type Flags, placeholderOf } from './table.js'
 
 /** A value that is safe in the shipped playbook may delete everything in the user's. */
 function withoutSafeValue(option: TypedOption): TypedOption {
   const { if_mistaken: reaction, ...rest } = option
   return reaction === 'refuse' ? option : rest
-}
-
-/** Returns the flags that a playbook declares. Its options without types get those of the shipped playbook of its name. */
-export function declaredFlags(own: PlaybookHeader, shipped: PlaybookHeader | undefined): Flags {
-  const isCopy = [...(own.possibleValues?.keys() ?? [])].some((name) => shipped?.possibleValues?.has(name))
-  const inherited = new Map<string, TypedOption>()
-  for (const [name, option] of flagsOf(shipped)) {
-    const variable = [name, option.formerly].find((each) => each !== undefined && own.options.has(each))
-    if (variable && !inherited.has(variable))
-      inherited.set(variable, isCopy ? option : withoutSafeValue(option))
-  }
-  return new Map([...inherited, ...flagsOf(own)])
 }
 
 /** Returns the flags of a command whose playbook is replaced. The replacement may import the shipped one. */
@@ -39,6 +26,6 @@ export function checkDeclared(
     if (option.needs_declaration && given.has(name) && !declared.has(name))
       throw usage(
         `${path} replaces the shipped playbook, and does not take ${option.argument ? placeholderOf(option) : `--${option.flag}`}`,
-        `copy the shipped playbook again. If yours imports it, add '${name}' to its options`,
+        `if it imports the shipped playbook, add '${name}' to its options`,
       )
 }

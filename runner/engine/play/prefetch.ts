@@ -1,6 +1,5 @@
 import { type Effects, EvaluationError } from '../../expression/compiled.js'
 import { ForbiddenEffects } from '../../expression/effects.js'
-import { canPrefetch } from '../../modules/kit/module.js'
 import type { Include, PlanNode, Task } from '../../playbook/plays.js'
 import { isSameList, type Layer } from '../../vars/layers.js'
 import { allNames, type OnVariable } from '../../vars/scope.js'
@@ -303,6 +302,6 @@ function factsSetBy(action: Task['action']): readonly string[] | undefined {
 
 /** Whether the task is read-only when the host is already in the desired state. */
 function onlyReads({ action, until, retries, async: background }: Task): boolean {
-  const filesRead = action.kind === 'module' && canPrefetch(action.module)
+  const filesRead = action.kind === 'module' && action.module.canPrefetch === true
   return filesRead && !until && !retries && !background
 }

@@ -142,8 +142,6 @@ export interface ModulePrefetching<S, C> {
   readonly canPrefetch?: true
   /** Whether the probe sends a user-defined request that may have side effects. It never runs early, even in loops or batches. */
   readonly probeHasEffects?: true
-  /** @deprecated use `canPrefetch`, which has the same effect */
-  readonly readsAhead?: true
   /**
    * Returns the probed paths, if the probe's result depends only on them and each is a regular file or is missing from an
    * existing directory. The result then stays valid after other files are written.
@@ -215,11 +213,6 @@ export interface Module<A = unknown, S = unknown, C = unknown, Applied = ResultF
 /** A module with its type parameters erased, as the registry and the engine store it. */
 // biome-ignore lint/suspicious/noExplicitAny: the engine passes a module's own values back to it and looks at none.
 export type AnyModule = Module<any, any, any>
-
-/** Returns whether the module's probe may be sent early. */
-export function canPrefetch(module: Pick<AnyModule, 'canPrefetch' | 'readsAhead'>): boolean {
-  return module.canPrefetch === true || module.readsAhead === true
-}
 
 /** Keeps the types of a module's result fields for the compiler. The property is never set. */
 export interface FieldTypes<Fields> {

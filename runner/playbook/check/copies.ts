@@ -1,59 +1,48 @@
-import { dirname } from 'node:path'
+import { basename, resolve } from 'node:path'
 import type { Diagnostic } from '../../errors.js'
-import { replacedRole } from '../../library/copies.js'
-import type { Reader } from '../read/context.js'
-import { isShipped } from '../read/language.js'
-import { aliasFolder } from '../read/role/find.js'
+import { isShippedRoleName, versionKey, versionOfRole } from '../../library/copies.js'
+import { shippedFolder } from '../../library/shipped-folder.js'
+import type { Files } from '../../syntax/files.js'
+import { readVersion } from '../../version.js'
 
-interface Copy {
-  readonly path: string
-  readonly original: string
+/** The one rule for copies of shipped roles and playbooks: a copy states the version of this tsplay. */
+function refusalOf(path: string, stated: string | undefined, what: string, hint: string): Diagnostic[] {
+  const version = readVersion()
+  if (stated === version) return []
+  const found = stated === undefined ? `has no ${versionKey}` : `is from ${stated}`
+  return [{ code: 'role-copy', message: `${path} ${what}, and ${found}. This is tsplay ${version}`, hint }]
 }
 
-/** Returns the project's roles that replace shipped ones, if the run also uses shipped roles. */
-export function findCopies(reader: Reader): Copy[] {
-  const used = [...reader.usedRoles]
-  if (!used.some((path) => isShipped(path, reader))) return []
-  return used.flatMap((path) => {
-    const original = replacedRole(path, dirname(aliasFolder(reader)), reader.files)
-    return original && !isShipped(path, reader) ? [{ path, original }] : []
-  })
+/** Refuses a project's copy of a role that does not fit this version. */
+export function checkRoleCopy(path: string, files: Files): Diagnostic[] {
+  const role = basename(path)
+  const original = resolve(shippedFolder('roles', files), role)
+  return isShippedRoleName(path, files)
+    ? refusalOf(
+        path,
+        versionOfRole(path, files),
+        `replaces the shipped role ${role}`,
+        `move it away, copy ${original} again, and repeat your changes. If it is unrelated, rename it`,
+      )
+    : refusalOf(
+        path,
+        undefined,
+        'has the name of a role that is no longer shipped',
+        'delete it: no shipped playbook would run your changes. If it is unrelated, rename it',
+      )
 }
 
-/** Reports the role copies that the errors mention, or all copies if none is mentioned but a shipped file has errors. */
-export function diagnoseRoleCopies(found: readonly Diagnostic[], reader: Reader): Diagnostic[] {
-  const errors = found.filter(({ severity }) => severity !== 'warning')
-  const copies = findCopies(reader)
-  const referenced = copies.filter(({ path }) =>
-    errors.some(({ span, message }) => `${span?.file.path} ${message}`.includes(`${path}/`)),
+/** Whether a path ends like that of a part of the shipped playbooks. Only these, and their copies, may import one. */
+export function isShippedPart(path: string, files: Files): boolean {
+  const name = /\/(parts\/[^/]+\/[^/]+)$/.exec(path)?.[1]
+  return name !== undefined && files.isFile(resolve(shippedFolder('playbooks', files), name))
+}
+
+/** Refuses a project's copy of a playbook that does not fit this version. */
+export const checkPlaybookCopy = (path: string, stated: string | undefined, files: Files): Diagnostic[] =>
+  refusalOf(
+    path,
+    stated,
+    'is a copy of a shipped playbook, or imports a part of one',
+    `import the whole playbook instead, as in "import_playbook: tsplay/apply.yaml". Or copy it again from ${shippedFolder('playbooks', files)}, with parts/`,
   )
-  const isShippedBroken = errors.some(({ span }) => span && isShipped(span.file.path, reader))
-  const reported = diagnoseOutdatedCopies(reader)
-  return (referenced.length === 0 && isShippedBroken ? copies : referenced)
-    .map(refusalOf)
-    .filter(({ message }) => !reported.some((each) => each.message === message))
-}
-
-/** Reports the copies that would load, but lack a file that a shipped role of the run needs. */
-export function diagnoseOutdatedCopies(reader: Reader): Diagnostic[] {
-  const { files, usedRoles } = reader
-  const aliases = aliasFolder(reader)
-  const isOutdated = ({ path, original }: Copy): boolean => {
-    const table: Record<string, { lacks: string; neededBy: string }> = JSON.parse(
-      files.read(`${aliases}/outdated.json`)?.text ?? '{}',
-    )
-    const entry = table[original]
-    return (
-      entry !== undefined &&
-      usedRoles.has(`${dirname(aliases)}/${entry.neededBy}`) &&
-      !files.isFile(`${path}/${entry.lacks}`)
-    )
-  }
-  return findCopies(reader).filter(isOutdated).map(refusalOf)
-}
-
-const refusalOf = ({ path, original }: Copy): Diagnostic => ({
-  code: 'role-copy',
-  message: `${path} replaces the shipped role ${original}, and does not work with this version`,
-  hint: `if it is a copy from an earlier version, move it away, copy ${original} again, and repeat your changes`,
-})

@@ -36,7 +36,6 @@ export interface CheckOptions {
   readonly extraVarsOfFiles?: ReadonlySet<string> | undefined
   /** The options that the playbooks declare. */
   readonly playbookOptions: ReadonlySet<string>
-  readonly formerNames: ReadonlyMap<string, string>
   readonly files: Files
   /** Whether an inventory was given. Without one, only the playbooks and roles are checked. */
   readonly hasInventory: boolean

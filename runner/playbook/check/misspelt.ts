@@ -10,8 +10,6 @@ interface Settings {
   readonly extraVars: ReadonlyMap<string, unknown>
   readonly extraVarsOfFiles?: ReadonlySet<string> | undefined
   readonly playbookOptions: ReadonlySet<string>
-  /** The former names of renamed variables, by their current names. */
-  readonly formerNames: ReadonlyMap<string, string>
   readonly tasks: readonly Task[]
   /** The variable names that expressions read. */
   readonly used: ReadonlySet<string>
@@ -22,12 +20,10 @@ interface Settings {
  * silently use its default. This is an error for `-e` if the playbook declares options, and a warning otherwise.
  */
 export function checkMisspelt(settings: Settings, report: Report): void {
-  const { inventory, extraVars, extraVarsOfFiles, playbookOptions, formerNames, tasks, used } = settings
+  const { inventory, extraVars, extraVarsOfFiles, playbookOptions, tasks, used } = settings
   const specs = [...new Set(tasks.map(specOf))]
   const options = new Set([...playbookOptions, ...specs.flatMap((spec) => Object.keys(spec ?? {}))])
   if (options.size === 0) return
-  const renamed = [...formerNames].filter(([name]) => options.has(name))
-  for (const former of formerNames.values()) options.add(former)
   const inventoryNames = new Map<string, Span | undefined>()
   for (const layer of inventory)
     for (const [name, { origin }] of layer.vars) inventoryNames.set(name, origin.span)
@@ -38,8 +34,7 @@ export function checkMisspelt(settings: Settings, report: Report): void {
     const isOnCommandLine = isExtra && !extraVarsOfFiles?.has(name)
     const suggestion =
       [...(isOnCommandLine ? playbookOptions : [])].find((option) => isNear(name, option)) ??
-      [...options].find((option) => isTypo(name, option)) ??
-      renamed.find(([option]) => hasOtherPrefix(name, option))?.[0]
+      [...options].find((option) => isTypo(name, option))
     if (suggestion === undefined) continue
     files ??= filesOf(tasks, inventory)
     if (isRead(name, files)) continue
@@ -86,9 +81,3 @@ function isTypo(name: string, known: string): boolean {
 /** A looser match than `isTypo`, for playbook options: accepts short names, ignores case and allows two edits in long names. */
 const isNear = (name: string, known: string): boolean =>
   editDistance(name.toLowerCase(), known) <= (known.length < 8 ? 1 : 2)
-
-/** Whether the names differ only in their first word, and share at least two more. */
-function hasOtherPrefix(name: string, known: string): boolean {
-  const rest = known.slice(known.indexOf('_'))
-  return rest.lastIndexOf('_') > 0 && name.slice(name.indexOf('_')) === rest
-}

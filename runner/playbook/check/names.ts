@@ -12,7 +12,7 @@ export function extendNames(known: KnownNames, layers: readonly Layer[]): KnownN
   return {
     used: known.used,
     has: (name) =>
-      known.has(name) || layers.some((layer) => layer.vars.has(name) || layer.aliases?.has(name)),
+      known.has(name) || layers.some((layer) => layer.vars.has(name)),
     guess: (name) => didYouMean(name, layerNames()) ?? known.guess(name),
   }
 }
@@ -73,5 +73,4 @@ export function checkLayers(layers: readonly Layer[], known: KnownNames, report:
 
 export function addNames(layer: Layer, names: Set<string>): void {
   for (const name of layer.vars.keys()) names.add(name)
-  for (const name of layer.aliases?.keys() ?? []) names.add(name)
 }

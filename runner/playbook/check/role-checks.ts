@@ -12,7 +12,7 @@ import { readSettings, type Settings } from './settings.js'
 const maxPlaces = 3
 
 /**
- * Calls the role functions that the playbooks list in `checks`, and reports their findings.
+ * Calls the role functions that the playbooks and roles list in `checks`, and reports their findings.
  * @param used the variables that expressions read
  * @param earlier the diagnostics so far. A setting that already has one gets no second.
  */
@@ -35,7 +35,6 @@ export function runChecks(
       ]),
     ),
     documented: documentedVariables(),
-    currentNames: new Map([...reader.formerNames].map(([name, former]) => [former, name])),
     run: outlineOf(plan, reader, used),
   }
   const findings = [...reader.checks].flatMap(([name, span]) => {
@@ -50,22 +49,24 @@ export function runChecks(
     }
     return []
   })
+  const spanOf = (at: Finding['at'], path: Finding['path']): Span | undefined => {
+    if (!at || !('name' in at)) return at && inventory.groups.get(at.group)?.span
+    const variable = settings.variables.get(at)
+    return variable && spanWithin(variable, path)
+  }
   const repeats = new Map<string, Finding[]>()
-  for (const finding of withoutReported(findings, settings, input.currentNames, earlier)) {
+  for (const finding of withoutReported(findings, settings, earlier)) {
     const key = `${finding.severity} ${finding.message}`
     if (!repeats.get(key)?.push(finding)) repeats.set(key, [finding])
   }
   for (const same of repeats.values())
     for (const [index, { at, path, message, ...finding }] of same.slice(0, maxPlaces).entries()) {
       const hidden = index === maxPlaces - 1 ? same.length - maxPlaces : 0
-      const prefix = 'name' in at && at.isExtra ? 'on the command line: ' : ''
-      const variable = 'name' in at ? settings.variables.get(at) : undefined
+      const prefix = at && 'name' in at && at.isExtra ? 'on the command line: ' : ''
       reader.report({
         ...finding,
         message: `${prefix}${message}${hidden > 0 ? ` (here, and in ${hidden} more)` : ''}`,
-        span:
-          finding.span ??
-          ('name' in at ? variable && spanWithin(variable, path) : inventory.groups.get(at.group)?.span),
+        span: finding.span ?? spanOf(at, path),
       })
     }
 }
@@ -73,11 +74,9 @@ export function runChecks(
 function withoutReported(
   findings: readonly Finding[],
   { variables }: Settings,
-  currentNames: CheckInput['currentNames'],
   earlier: readonly Diagnostic[],
 ): Finding[] {
-  const keyOf = (name = '', span?: Span) =>
-    `${currentNames.get(name) ?? name} ${span?.start} ${span?.file.path}`
+  const keyOf = (name = '', span?: Span) => `${name} ${span?.start} ${span?.file.path}`
   const keysOf = (found: readonly Diagnostic[]) =>
     new Set(
       found
@@ -86,7 +85,7 @@ function withoutReported(
     )
   const [all, errors] = [keysOf(earlier), keysOf(earlier.filter(({ severity }) => severity !== 'warning'))]
   return findings.filter(({ at, severity }) => {
-    if (!('name' in at)) return true
+    if (!at || !('name' in at)) return true
     // A warning does not stop the run, so it cannot replace an error.
     const reported = severity === 'warning' ? all : errors
     const variable = variables.get(at)

@@ -37,7 +37,8 @@ export function checkSpecs(nodes: readonly PlanNode[], checks: SpecChecks): void
       argument_spec: Readonly<Record<string, ArgumentOption>>
     }
     // Many roles share a dependency. Its result can differ only if other layers define its options.
-    const layers = definingLayers(task, Object.keys(argument_spec), checks.layers)
+    const names = Object.keys(argument_spec)
+    const layers = task.layers.filter(({ vars }) => names.some((name) => vars.has(name)))
     const last = lastLayers.get(argument_spec)
     if (last && isSameList(last, layers)) continue
     lastLayers.set(argument_spec, layers)
@@ -48,13 +49,6 @@ export function checkSpecs(nodes: readonly PlanNode[], checks: SpecChecks): void
       for (const [name, option] of options) checkVariable(name, option, context, checks.report)
     }
   }
-}
-
-/** Returns the layers of a task that define these variables, or that declare aliases. */
-function definingLayers(task: Task, names: readonly string[], playLayers: readonly Layer[]): Layer[] {
-  const tables = new Set(playLayers.concat(task.layers).flatMap(({ aliases }) => aliases ?? []))
-  const allNames = names.concat(...[...tables].map((table) => names.flatMap((name) => table.get(name) ?? [])))
-  return task.layers.filter(({ vars, aliases }) => aliases || allNames.some((name) => vars.has(name)))
 }
 
 /** Returns the tasks that do not depend on a condition, a loop or a failure. Loads their deferred includes. */

@@ -5,7 +5,6 @@ import type { Layer } from '../../vars/layers.js'
 import { layersOfTasks, type Plan } from '../plays.js'
 import type { Reader } from '../read/context.js'
 import { isShipped } from '../read/language.js'
-import { findCopies } from './copies.js'
 import { allTasks, inventoryModules, namesSetBy, namesUsedBy } from './index.js'
 import { inventoryLayers } from './inventory.js'
 import { specOf } from './misspelt.js'
@@ -24,10 +23,15 @@ export function outlineOf(plan: Plan, reader: Reader, used: ReadonlySet<string>)
   return {
     roles: new Set([...reader.usedRoles].map((path) => basename(path))),
     changesInventory: ownTasks.some(({ action }) => inventoryModules.has(action.module.name)),
-    copyWithout: (role, file) =>
-      findCopies(reader).find(
-        ({ original, path }) => original === role && !reader.files.isFile(`${path}/${file}`),
-      )?.path,
+    configures: reader.headers.some(({ configures }) => configures),
+    hasOwnPlays: plan.plays.some(({ span }) => isOwn(span)),
+    ownVariables: () =>
+      new Map([
+        ...ownTasks.flatMap((task) => [...namesSetBy([task])].map((name) => [name, task.span] as const)),
+        ...layers(true).flatMap(({ vars }) =>
+          [...vars].map(([name, { origin }]) => [name, origin.span] as const),
+        ),
+      ]),
     reads: (name) => used.has(name),
     userReads: lazySet(() => {
       const own = [...layers(true), ...inventoryLayers(plan.inventory), reader.extraVars]

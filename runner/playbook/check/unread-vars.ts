@@ -105,10 +105,7 @@ export function checkVarsOfProject(
   reader: Reader,
 ): void {
   const matters = ([name]: [string, Variable]): boolean =>
-    used.has(name) ||
-    name.startsWith('ansible_') ||
-    documentedVariables().has(name) ||
-    [...reader.formerNames.values()].includes(name)
+    used.has(name) || name.startsWith('ansible_') || documentedVariables().has(name)
   for (const dir of [resolve(cwd), resolve(cwd, 'playbooks')]) {
     const folders = dir === inventory.dir ? [] : foldersIn(dir, reader)
     if (folders.length === 0) continue

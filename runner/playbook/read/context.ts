@@ -10,6 +10,7 @@ import type { MappingEntry, MappingNode, Node } from '../../syntax/node.js'
 import { isNull } from '../../syntax/read.js'
 import type { Layer } from '../../vars/layers.js'
 import { dialectOf } from '../dialect.js'
+import type { PlaybookHeader } from '../header.js'
 import type { Handler, Keywords, PlanNode, PlayDefaults, RoleInfo } from '../plays.js'
 import type { RoleUse } from './role/layers.js'
 import type { SharedParts } from './role/types.js'
@@ -37,20 +38,16 @@ export interface Reader {
   readonly shipped: readonly string[]
   /** The search path for collections, after the `collections` directory next to the playbook. */
   readonly collectionPaths: readonly string[]
-  /** The current names of renamed shipped roles, by their former names. */
-  readonly renamedRoles: ReadonlyMap<string, string>
   /** The cache of roles that loaded without errors, keyed by directory and variable files. */
   readonly roles: Map<string, SharedParts>
   /** Collects the directories of the roles that are used. */
   readonly usedRoles: Set<string>
-  /** Collects the options that playbooks declare. */
-  readonly playbookOptions: Set<string>
-  /** Collects the functions that playbooks list in `checks`. */
+  /** Collects the headers of the playbooks. */
+  readonly headers: PlaybookHeader[]
+  /** Collects the functions that playbooks and roles list in `checks`. */
   readonly checks: Map<string, Span>
   /** The values that variables can have in this run, as the headers of the enclosing playbooks declare them. */
   readonly possibleValues?: ReadonlyMap<string, readonly unknown[]> | undefined
-  /** Collects the former names of role variables, by their current names. */
-  readonly formerNames: Map<string, string>
   readonly playDefaults?: PlayDefaults | undefined
   /** Undefined if everything is loaded eagerly. */
   readonly deferral?: Deferral | undefined

@@ -1,16 +1,18 @@
 import { dirname, resolve } from 'node:path'
 import type { Inventory } from '../../inventory/inventory.js'
+import { shippedFolder } from '../../library/shipped-folder.js'
 import type { MappingNode, Node } from '../../syntax/node.js'
 import { asMapping } from '../../syntax/read.js'
 import { parseYaml } from '../../syntax/yaml.js'
+import { checkPlaybookCopy, isShippedPart } from '../check/copies.js'
 import { readHeader } from '../header.js'
 import { shortName } from './action-names.js'
 import { type Reader, readValue } from './context.js'
 import { inheritKeywords, noKeywords } from './inherit.js'
-import { detectFileLanguage } from './language.js'
+import { detectFileLanguage, isShipped } from './language.js'
 import { type ImportContext, type ParsedPlay, playVars, readPlay } from './play.js'
 import { combinations, readPossibleValues, staticConditionValue } from './possible-values.js'
-import { movedPlaybook, playbookFiles } from './role/find.js'
+import { playbookFiles } from './role/find.js'
 import { staticText } from './static-text.js'
 import { checkKeys, expectList, isTemplate, nodeOf } from './structure.js'
 
@@ -51,12 +53,20 @@ function readPlaybook(path: string, outer: Reader, origin: Origin): ParsedPlay[]
     return []
   }
   const plays: ParsedPlay[] = []
+  let version: string | undefined
+  const isRefusedCopy = (): boolean => {
+    const refusals = isShipped(path, reader) ? [] : checkPlaybookCopy(path, version, reader.files)
+    refusals.forEach(reader.report)
+    return refusals.length > 0
+  }
   for (const item of expectList(node, 'a playbook', reader)) {
     const written = asMapping(item, 'a play', reader.report)
     if (!written) continue
     const header = readHeader(written, reader.files, reader.report)
     if (header) {
-      for (const name of header.options.keys()) reader.playbookOptions.add(name)
+      reader.headers.push(header)
+      version = header.version
+      if ((version || isShippedPart(path, reader.files)) && isRefusedCopy()) return []
       for (const [name, span] of header.checks ?? []) reader.checks.set(name, span)
       if (header.isPart && origin.dir === undefined) {
         reader.report({
@@ -84,7 +94,9 @@ function readPlaybook(path: string, outer: Reader, origin: Origin): ParsedPlay[]
         imported: importContextOf(mapping, origin.imported, reader),
         dir,
       }
-      plays.push(...readImport(name, reader, inner))
+      const paths = importedPaths(name, reader, inner)
+      if (paths.some((each) => isShippedPart(each, reader.files)) && isRefusedCopy()) return []
+      plays.push(...paths.flatMap((each) => readPlaybook(each, reader, inner)))
       continue
     }
     const play = readPlay(mapping, dir, origin.imported, reader)
@@ -112,16 +124,18 @@ function importContextOf(mapping: MappingNode, outer: ImportContext, reader: Rea
   return { keywords: inheritKeywords(mapping, outer.keywords, reader, { layers, playbookDir }), layers }
 }
 
-/** Resolves an imported playbook: either `namespace.collection.playbook` or a path relative to the importing playbook. */
-function importedPath(name: string, dir: string, reader: Reader): string {
-  const { files } = reader
-  const path =
-    playbookFiles(name, dir, reader.collectionPaths).find((each) => files.isFile(each)) ?? resolve(dir, name)
-  return files.isFile(path) ? path : (movedPlaybook(path, reader) ?? path)
+/** Resolves `namespace.collection.playbook`, a path relative to the importing playbook, or `tsplay/NAME` for a shipped one. */
+function importedPath(name: string, dir: string, { files, collectionPaths }: Reader): string {
+  const own = resolve(dir, name)
+  const shipped = /^tsplay\/([^/]+)$/.exec(name)?.[1]
+  const candidates = shipped ? [own, resolve(shippedFolder('playbooks', files), shipped)] : []
+  return (
+    [...playbookFiles(name, dir, collectionPaths), ...candidates].find((each) => files.isFile(each)) ?? own
+  )
 }
 
-/** Loads an `import_playbook`: once for each possible value of the variables in its name. */
-function readImport(node: Node, reader: Reader, origin: Origin & { readonly dir: string }): ParsedPlay[] {
+/** Returns the files of an `import_playbook`: one for each possible value of the variables in its name. */
+function importedPaths(node: Node, reader: Reader, origin: Origin & { readonly dir: string }): string[] {
   const { chain, imported, dir } = origin
   return combinations(isTemplate(node) ? readValue(node, reader).names : [], reader).flatMap((values) => {
     const name = staticText(
@@ -132,7 +146,7 @@ function readImport(node: Node, reader: Reader, origin: Origin & { readonly dir:
     )
     if (!name) return []
     const path = importedPath(name, dirname(chain.at(-1)!), reader)
-    if (!chain.includes(path)) return readPlaybook(path, reader, origin)
+    if (!chain.includes(path)) return path
     reader.report({
       code: 'cycle',
       message: `the playbook imports itself: ${[...chain, path].join(' → ')}`,

@@ -1,11 +1,11 @@
-# Every variable that the roles documented at commit 68c8ba1, as an inventory for its playbooks.
+# Every variable that the roles documented at commit 68c8ba1, by today's names. Its nodes must get the same configuration.
 k3s_cluster:
   children:
     server:
       hosts:
-        server-1: { k3s_node_ip: 192.0.2.11, k3s_zone: a, k3s_region: north, k3s_servicelb: true }
-        server-2: { k3s_node_ip: 192.0.2.12, k3s_server_role: all, k3s_agentless: false }
-        server-3: { k3s_node_ip: 192.0.2.13, k3s_servicelb_pool: edge }
+        server-1: { cluster_node_ip: 192.0.2.11, cluster_node_zone: a, cluster_node_region: north, k3s_servicelb: true }
+        server-2: { cluster_node_ip: 192.0.2.12, k3s_server_role: all, k3s_agentless: false }
+        server-3: { cluster_node_ip: 192.0.2.13, k3s_servicelb_pool: edge }
       vars:
         extra_manifests: []
         user_kubectl: false
@@ -16,7 +16,7 @@ k3s_cluster:
         extra_server_args: --kube-apiserver-arg audit-log-maxage=30
     agent:
       hosts:
-        agent-1: { k3s_node_labels: { pool: gpu }, k3s_node_taints: ["gpu=true:NoSchedule"], nvidia_runtime: true }
+        agent-1: { cluster_node_labels: { pool: gpu }, cluster_node_taints: ["gpu=true:NoSchedule"], nvidia_runtime: true }
         agent-2: { container_runtime: containerd, cgroup_driver: systemd }
       vars:
         agent_config_yaml: { kubelet-arg: [max-pods=200] }
@@ -43,23 +43,23 @@ k3s_cluster:
     k3s_server_location: /data/k3s
     systemd_dir: /etc/systemd/system
     k3s_bin_dir: /usr/local/bin
-    k3s_zone_label: topology.kubernetes.io/zone
+    cluster_zone_label: topology.kubernetes.io/zone
     k3s_pod_security: { enforce: baseline, exempt_namespaces: [tools] }
     k3s_disable: [traefik]
     k3s_network_policy: true
     k3s_cloud_controller: true
     k3s_helm_controller: true
     k3s_kube_proxy: true
-    k3s_upgrade_drain: always
-    k3s_drain: { timeout: 60 }
-    k3s_drain_timeout: 60
+    cluster_upgrade_drain: always
+    cluster_drain: { timeout: 60 }
+    cluster_drain_timeout: 60
     k3s_upgrade_rollback: true
     k3s_upgrade_fetch: /tmp/upgrades
-    k3s_agents_at_once: 1
+    cluster_agents_at_once: 1
     airgap_dir: null
     k3s_mirror: https://mirror.example.com/k3s
     k3s_snapshotter: overlayfs
-    k3s_pause_image: registry.example.com/pause:3.6
+    cluster_pause_image: registry.example.com/pause:3.6
     k3s_default_runtime: runc
     containerd_config_extra: '# nothing'
     containerd_config_template: null
@@ -78,10 +78,10 @@ k3s_cluster:
     firewall_node_ports_from: [any]
     firewall_web_from: [any]
     firewall_between_nodes: [179/tcp]
-    k3s_manifests: [{ apiVersion: v1, kind: Namespace, metadata: { name: tools } }]
-    k3s_charts: [{ name: cert-manager, repo: "https://charts.example.com", namespace: cert-manager }]
-    k3s_namespaces: { shop: { pod_security: restricted, quota: { pods: "50" }, limits: { cpu: 500m } } }
-    k3s_addons_timeout: 30
+    cluster_manifests: [{ apiVersion: v1, kind: Namespace, metadata: { name: tools } }]
+    cluster_charts: [{ name: cert-manager, repo: "https://charts.example.com", namespace: cert-manager }]
+    cluster_namespaces: { shop: { pod_security: restricted, quota: { pods: "50" }, limits: { cpu: 500m } } }
+    cluster_addons_timeout: 30
     k3s_network_policy_log: true
     k3s_etcdctl_version: v3.5.21
     k3s_etcdctl_mirror: https://mirror.example.com/etcd
@@ -101,9 +101,9 @@ k3s_cluster:
     k3s_stop_timeout: 60
     k3s_start_timeout: 200
     k3s_ready_timeout: 200
-    k3s_reboot_timeout: 400
+    cluster_reboot_timeout: 400
     k3s_spare_timeout: 30
-    k3s_member_timeout: 100
+    cluster_member_timeout: 100
     k3s_umount_timeout: 10
     k3s_reset_timeout: 500
     k3s_encryption_timeout: 500

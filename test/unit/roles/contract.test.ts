@@ -16,10 +16,10 @@ const sharedRoles = [
   ...['kube_dns', 'kube_reboot', 'kube_rolling', 'kube_survey'],
 ]
 
-/** The names of all k3s roles, variables, results, functions and modules, including aliases. */
+/** The names of all k3s roles, variables, results, functions and modules. */
 const k3sNames = new Set(
   files
-    .filter((path) => /^(k3s_|tsplay_aliases)/.test(path))
+    .filter((path) => /^k3s_/.test(path))
     .flatMap((path) => [
       path.split('/')[0]!,
       ...namesIn(path, /\/library\/(\w+)/g),
@@ -30,35 +30,20 @@ const k3sNames = new Set(
 // Both the shared roles and the k3s roles define these names.
 for (const name of [
   'backup_dir',
-  'cluster_api_timeout',
   'cluster_drain_timeout',
-  'cluster_facts_timeout',
-  'cluster_network_check',
-  'cluster_package_lock_timeout',
   'cluster_reboot_timeout',
-  'cluster_rollback',
-  'cluster_timeout_factor',
   'discard_settings',
-  'kube_applies',
-  'kube_drain',
-  'kube_found_addresses',
   'kube_host_ports',
-  'kube_origin',
   'min_days',
   'min_uptime',
-  'kube_idle_files',
-  'node_prep_advertised',
-  'node_prep_selinux_key',
   'registries_config_yaml',
 ])
   k3sNames.delete(name)
 // An option of restore.yaml, which the diagnosis only prints.
 k3sNames.delete('delete_stale')
-// Any role may read the former names through this one.
-k3sNames.delete('tsplay_aliases')
 
 it.each(sharedRoles)('%s depends only on kube_distribution', (role) => {
-  expect(parse(read(`${role}/meta/main.yaml`))).toEqual({ dependencies: ['kube_distribution'] })
+  expect(parse(read(`${role}/meta/main.yaml`)).dependencies).toEqual(['kube_distribution'])
 })
 
 it.each([...sharedRoles, 'kube_cluster'])('%s uses no name defined by a k3s role', (role) => {

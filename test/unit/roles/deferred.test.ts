@@ -12,6 +12,7 @@ import { diskFiles } from '../../../runner/syntax/files.js'
 import { summarizeIncludes } from '../../../scripts/bundle/built-includes.js'
 import { isSlow } from '../../slow.js'
 import { deferIncludes, loadIncludesEagerly } from '../../support/deferred-includes.js'
+import { readVersion } from '../../../runner/version.js'
 import { temporaryFolder } from '../../support/playbook.js'
 import { filesOfRun } from '../../support/shipped-files.js'
 
@@ -64,6 +65,8 @@ function deferredIncludes(nodes: readonly PlanNode[]): Include[] {
       : []
   })
 }
+
+const copyOf = (role: string) => ({ [`roles/${role}/meta/main.yaml`]: `tsplay_version: ${readVersion()}\n` })
 
 describe('deferred includes', () => {
   it.each([...playbooks.map((playbook) => [playbook, 'ha.yaml']), ['cluster.yaml', 'kubeadm.yaml']])(
@@ -120,7 +123,7 @@ describe('deferred includes', () => {
     ['firewall', false],
     ['my_application', true],
   ])('with a project role named %s, are deferred: %s', (role, isDeferred) => {
-    const cwd = temporaryFolder({ [`roles/${role}/tasks/main.yaml`]: '[]\n' })
+    const cwd = temporaryFolder({ ...copyOf(role), [`roles/${role}/tasks/main.yaml`]: '[]\n' })
     const { plays } = load('status.yaml', true, { cwd }).plan
     expect(deferredIncludes(plays.flatMap(({ nodes }) => nodes)).length > 0).toBe(isDeferred)
   })
@@ -165,14 +168,14 @@ describe('deferred includes', () => {
   it('do not hide that a copied role has an incompatible module', () => {
     const module = `import { defineControl, z } from 'tsplay'
       export default defineControl({ name: 'k8s_wait', doc: { summary: 'Apply', examples: [] }, args: z.strictObject({}), run: () => ({}) })`
-    const files = { 'roles/kube_modules/library/k8s_wait.ts': module }
+    const files = { ...copyOf('kube_modules'), 'roles/kube_modules/library/k8s_wait.ts': module }
     const found = problemsOf(true, '', files)
     expect(JSON.stringify(found)).toContain('k8s_wait')
     expect(found).toEqual(problemsOf(false, '', files))
   })
 
   it('do not hide an error in a user role that overrides a shipped one', () => {
-    const files = { 'roles/kube_addons/tasks/asked.yaml': '- copi: {}\n' }
+    const files = { ...copyOf('kube_addons'), 'roles/kube_addons/tasks/asked.yaml': '- copi: {}\n' }
     const found = problemsOf(true, '', files)
     expect(JSON.stringify(found)).toContain('copi')
     expect(found).toEqual(problemsOf(false, '', files))

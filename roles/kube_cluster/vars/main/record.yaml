@@ -52,6 +52,9 @@ kube_kubelet: <%= vars[kube_distribution + '_kubelet'] %>
 # { given, installed, vpn }: see AddressNode in kube_address/lib/node.ts.
 kube_own_network: <%= vars[kube_distribution + '_own_network'] %>
 
+# The hosts that run only etcd.
+kube_etcd_hosts: "<%= kube_distribution === 'kubeadm' ? vars.kubeadm_etcd_hosts : [] %>"
+
 # { ports, conflict }: the ports that pods of the distribution take on this host, and the end of the message if one is in use.
 kube_host_ports: "<%= vars[kube_distribution + '_host_ports'] ?? { ports: [], conflict: '' } %>"
 

@@ -7,7 +7,7 @@ export const defaultConfigFile = `${configDir}/config.yaml`
 export const registrationFile = '00-tsplay-registration.yaml'
 export const defaultDataDir = '/var/lib/rancher/k3s'
 
-/** The section of the facts that has the output of `installationScript`. Copies of earlier roles print another one. */
+/** The section of the facts that has the output of `installationScript`. */
 export const installationSection = 'k3s_installation'
 
 /**

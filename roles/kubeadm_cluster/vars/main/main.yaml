@@ -64,7 +64,7 @@ kubeadm_settings:
   timeout: <%= kubeadm_timeout %>
   labels: <%= kubeKubeletLabels({ kube_wanted_labels }) %>
   taints: >-
-    <%= kubeWantedTaints({ k3s_node_taints: cluster_node_taints, kube_own_taints }) ?? [] %>
+    <%= kubeWantedTaints({ cluster_node_taints, kube_own_taints }) ?? [] %>
 # The state that this host should have after the run (NodeState in lib/types.ts).
 kubeadm_wanted: <%= kubeadmWantedState({ kubeadm_settings }) %>
 

@@ -1,6 +1,6 @@
-import { basename, dirname, relative, resolve } from 'node:path'
+import { basename, dirname, resolve } from 'node:path'
 import { didYouMean } from '../../../errors.js'
-import { isNamesake, readRenames } from '../../../library/copies.js'
+import { isNamesake } from '../../../library/copies.js'
 import type { Span } from '../../../source.js'
 import type { ParseContext, Reader } from '../context.js'
 import { isShipped } from '../language.js'
@@ -22,40 +22,19 @@ function roleFolders({ playbookDir, role }: RoleSearchContext, reader: Reader): 
 /** Returns a role's directory, or undefined if it is not found. `namespace.collection.role` is looked up in collections. */
 export function roleFolder(name: string, context: RoleSearchContext, reader: Reader): string | undefined {
   const names = [name, ...(context.collections ?? []).map((collection) => `${collection}.${name}`)]
-  const { renamedRoles, files } = reader
+  const { files } = reader
   for (const each of names)
     for (const path of collectionPaths(each, 'roles', context.playbookDir, reader.collectionPaths))
       if (files.isDirectory(path)) return path
-  // A copy of a shipped role may have its former name.
-  const formerNames = [...renamedRoles.keys()].filter((former) => renamedRoles.get(former) === name)
-  for (const folder of roleFolders(context, reader))
-    for (const each of [name, ...formerNames]) {
-      const path = resolve(folder, each)
-      if (files.isDirectory(path) && !isSkipped(path, context, reader)) return path
-    }
-  const current = renamedRoles.get(name)
-  return current && roleFolder(current, context, reader)
+  return roleFolders(context, reader)
+    .map((folder) => resolve(folder, name))
+    .find((path) => files.isDirectory(path) && !isSkipped(path, context, reader))
 }
 
 /** Shipped playbooks and roles skip a role of the project that only has the name of a shipped role. */
 function isSkipped(path: string, { playbookDir, role }: RoleSearchContext, reader: Reader): boolean {
   const isForShipped = [playbookDir, role?.path].some((dir) => dir && isShipped(`${dir}/`, reader))
-  return (
-    isForShipped && !isShipped(path, reader) && isNamesake(path, dirname(aliasFolder(reader)), reader.files)
-  )
-}
-
-/** The directory that maps the former names of shipped roles and their task files. It is in the last role path. */
-export const aliasFolder = ({ rolePaths }: Reader): string =>
-  resolve(rolePaths.at(-1) ?? '', 'tsplay_aliases')
-
-/** Returns the current path of a shipped playbook that has moved. */
-export function movedPlaybook(path: string, reader: Reader): string | undefined {
-  const folder = resolve(aliasFolder(reader), '../../playbooks')
-  const moved = readRenames('playbooks', dirname(aliasFolder(reader)), reader.files).get(
-    relative(folder, path),
-  )
-  return moved && resolve(folder, moved)
+  return isForShipped && !isShipped(path, reader) && isNamesake(path, reader.files)
 }
 
 /** Resolves a role name, or a path if it is written literally. Reports an error if the role does not exist. */

@@ -1,7 +1,7 @@
-import { basename, dirname, resolve } from 'node:path'
+import { basename, resolve } from 'node:path'
 import { type Diagnostic, didYouMean, type Report } from '../../../errors.js'
 import { filesBelow } from '../../../inventory/vars-files.js'
-import { replacedRole } from '../../../library/copies.js'
+import { versionKey } from '../../../library/copies.js'
 import type { Span } from '../../../source.js'
 import type { MappingNode } from '../../../syntax/node.js'
 import { asBoolean, asMapping } from '../../../syntax/read.js'
@@ -13,7 +13,7 @@ import type { Reader } from '../context.js'
 import { detectRoleLanguage, isShipped } from '../language.js'
 import { checkFields, collectionsOf, expectList, expectText, nodeOf } from '../structure.js'
 import { readArgumentSpecs, specFor } from './argument-spec.js'
-import { aliasFolder, findRole, type RoleSearchContext } from './find.js'
+import { findRole, type RoleSearchContext } from './find.js'
 import type { Role, SharedParts } from './types.js'
 
 /** The files of a role to load instead of `main`. */
@@ -32,30 +32,25 @@ export function readRole(
   reader: Reader,
   from: RoleFiles = {},
 ): Role | undefined {
-  const found = findRole(name, span, context, reader)
-  if (!found) return undefined
-  reader.usedRoles.add(found)
-  const path = (isShipped(span.file.path, reader) && originalWith(from.tasks_from, found, reader)) || found
+  const path = findRole(name, span, context, reader)
+  if (!path) return undefined
+  reader.usedRoles.add(path)
   if (!isShipped(path, reader)) reader.python.ansible.addFolder(path, 'role')
   const key = JSON.stringify([path, from.vars_from, from.defaults_from])
   const parts = reader.roles.get(key) ?? readShared(key, path, span, reader, from)
-  const variant = JSON.stringify([name, found, from.tasks_from, from.handlers_from])
+  const variant = JSON.stringify([name, from.tasks_from, from.handlers_from])
   const known = parts.variants.get(variant)
   if (known) return known
   const { specs, defaults, variants, ...shared } = parts
-  const ownName = name.includes('/') ? basename(name) : name
   const spec = specs && specFor(specs, from.tasks_from, isShipped(path, reader))
   const file = (folder: Folder) => roleFile(path, folder, from[`${folder}_from`], span, reader)
-  // A task file of the original runs with the values of the copy.
-  const copy = path === found ? undefined : readRole(name, span, context, reader)
   const role = {
     ...shared,
-    ...(copy && { vars: { ...shared.vars, vars: new Map([...shared.vars.vars, ...copy.vars.vars]) } }),
-    name: ownName,
+    name: name.includes('/') ? basename(name) : name,
     path,
     defaults: spec ? { ...defaults, types: spec.types } : defaults,
     spec,
-    tasks: aliasTaskFile(path, ownName, from.tasks_from, reader) ?? file('tasks'),
+    tasks: file('tasks'),
     handlers: file('handlers'),
   }
   // A missing file must be reported at each use.
@@ -64,19 +59,11 @@ export function readRole(
   return role
 }
 
-/** Returns the shipped role that `path` replaces, if only that has the task file. A copy from an earlier release lacks new ones. */
-function originalWith(taskFile: string | undefined, path: string, reader: Reader): string | undefined {
-  if (taskFile === undefined || isShipped(path, reader)) return undefined
-  const shipped = dirname(aliasFolder(reader))
-  const name = replacedRole(path, shipped, reader.files)
-  const has = (role: string) => findRoleFile(role, 'tasks', taskFile, reader) !== undefined
-  return name !== undefined && !has(path) && has(resolve(shipped, name)) ? resolve(shipped, name) : undefined
-}
-
 /** The allowed keys of a role's meta file. `galaxy_info` is for Ansible Galaxy, `collections` for finding Python modules. */
 export const metaFields = [
   'dependencies',
-  'former_names',
+  versionKey,
+  'checks',
   'allow_duplicates',
   'argument_specs',
   'galaxy_info',
@@ -94,17 +81,16 @@ function readShared(key: string, path: string, span: Span, outer: Reader, from: 
   const meta = metaOf(path, reader)
   if (meta) checkFields(meta, metaFields, "a role's meta", reader)
   const duplicates = meta && nodeOf(meta, 'allow_duplicates')
-  const added = meta ? [] : addedDefaults(path, reader)
-  const aliasMeta = added.length > 0 ? metaOf(aliasFolder(reader), reader) : meta
+  for (const node of expectList(meta && nodeOf(meta, 'checks'), "'checks'", reader)) {
+    const check = expectText(node, 'the name of a check', reader)
+    if (check !== undefined) reader.checks.set(check, node.span)
+  }
   const parts = {
     dialect,
     variants: new Map<string, Role>(),
     collections: meta ? collectionsOf(meta, reader) : [],
     specs: readArgumentSpecs(path, meta, reader),
-    defaults: {
-      ...layerOf([...added, ...variableFiles(path, 'defaults', from, span, reader)], 'role-defaults', reader),
-      aliases: aliasMeta && readAliases(aliasMeta, reader),
-    },
+    defaults: layerOf(variableFiles(path, 'defaults', from, span, reader), 'role-defaults', reader),
     vars: layerOf(variableFiles(path, 'vars', from, span, reader), 'role-vars', reader),
     dependencies: expectList(meta && nodeOf(meta, 'dependencies'), "'dependencies'", reader),
     allowDuplicates: (duplicates && asBoolean(duplicates, "'allow_duplicates'", report)) ?? false,
@@ -124,35 +110,7 @@ function metaOf(path: string, reader: Reader): MappingNode | undefined {
   return meta
 }
 
-/** Parses `former_names` into a map from either name of a renamed variable to the pair `[current, former]`. */
-function readAliases(meta: MappingNode, reader: Reader): Layer['aliases'] {
-  const node = nodeOf(meta, 'former_names')
-  if (!node) return undefined
-  const aliases = new Map<string, readonly [string, string]>()
-  for (const { key, value } of asMapping(node, "'former_names'", reader.report)?.entries ?? []) {
-    const former = expectText(value, `the former name of '${key}'`, reader)
-    if (former === undefined) continue
-    reader.formerNames.set(key, former)
-    aliases.set(key, [key, former]).set(former, [key, former])
-  }
-  return aliases
-}
-
 const isWithin = (inner: Span, outer: Span): boolean => inner.start >= outer.start && inner.end <= outer.end
-
-/** Returns the alias task file for a former name of a shipped role or of one of its task files. */
-function aliasTaskFile(path: string, role: string, wanted = 'main', reader: Reader): string | undefined {
-  const aliases = aliasFolder(reader)
-  const file = resolve(aliases, 'tasks', role, `${wanted.replace(/\.yaml$/, '')}.yaml`)
-  const aliasApplies = basename(path) !== role || dirname(path) === dirname(aliases)
-  return aliasApplies && reader.files.isFile(file) ? file : undefined
-}
-
-/** Returns extra defaults files for an old copy of a shipped role. It has no meta file, so its dependencies are not loaded. */
-function addedDefaults(path: string, reader: Reader): string[] {
-  const own = resolve(aliasFolder(reader), 'copies', `${basename(path)}.yaml`)
-  return reader.files.isFile(own) ? [resolve(aliasFolder(reader), 'defaults/main.yaml'), own] : []
-}
 
 type Folder = 'tasks' | 'vars' | 'defaults' | 'handlers'
 

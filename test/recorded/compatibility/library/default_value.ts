@@ -26,7 +26,7 @@ export const default_value = defineModule({
     examples: ['- name: More log\n  default_value: { path: /etc/default/k3s, key: OPTIONS, value: --debug }'],
   },
   args,
-  readsAhead: true,
+  canPrefetch: true,
   async probe(host: ProbeHost, { path, key }: Args) {
     const { stdout } = await host.query({ body: read, vars: { path, key } })
     return stdout.toString().trim()

@@ -57,15 +57,6 @@ describe('prefetching', () => {
     expect(stats.h1).toMatchObject({ ok: 5, changed: 1 })
   })
 
-  it('accepts readsAhead as an alias of canPrefetch in custom modules', async () => {
-    const legacyModule = noteModule.replace('canPrefetch: true', 'readsAhead: true')
-    const { log } = await runAndReadLog(
-      ['note: { name: a }', 'note: { name: b, change: true }', 'note: { name: c }'],
-      { 'library/note.js': legacyModule },
-    )
-    expect(log).toBe('a b c +b c')
-  })
-
   it('probes again after a change on another host', async () => {
     const { log } = await runAndReadLog(
       ["note: { name: <%= 'a' + own %>, change: <%= own === 1 %> }", "note: { name: <%= 'b' + own %> }"],

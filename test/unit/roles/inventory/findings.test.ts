@@ -44,14 +44,14 @@ describe('a wrong value', () => {
       ],
       ['registries_config_yaml: "a: [PLANT"', "the text of 'registries_config_yaml' is not valid YAML"],
       ['cluster_manifests: { a: b }', "variable 'cluster_manifests' must be of type list"],
-      ['k3s_charts: [{ chart: a }]', "variable 'k3s_charts[0].name' is required"],
+      ['cluster_charts: [{ chart: a }]', "variable 'cluster_charts[0].name' is required"],
       [
         'cluster_node_taints: ["a:NoExecute", "b=c:NoShedule"]',
         "'b=c:NoShedule' in 'cluster_node_taints' is not a taint",
       ],
       [
-        'k3s_node_labels: { a.io/b: true, c: null, d: 1, rack: row 1 }',
-        "'rack=row 1' in 'k3s_node_labels' is not a label",
+        'cluster_node_labels: { a.io/b: true, c: null, d: 1, rack: row 1 }',
+        "'rack=row 1' in 'cluster_node_labels' is not a label",
       ],
       ['k3s_traefik_values: 3', "variable 'k3s_traefik_values' must be"],
       ['distribution: Kubeadm', "the distribution 'Kubeadm' is unknown, so the cluster is k3s (did you mean"],
@@ -112,8 +112,8 @@ it('names near misses, internal variables and settings of the other distribution
       "warning: nothing uses the variable 'node_labels' (did you mean 'cluster_node_labels'?)",
     ],
     [
-      'k3s_taints: []',
-      "warning: nothing uses the variable 'k3s_taints' (did you mean 'cluster_node_taints'?)",
+      'kube_taints: []',
+      "warning: nothing uses the variable 'kube_taints' (did you mean 'cluster_node_taints'?)",
     ],
     [
       'k3s_extra_server_args: a',

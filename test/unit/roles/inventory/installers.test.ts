@@ -10,11 +10,11 @@ const namesOf = (installer: string): string[] =>
 const wordsIn = (texts: readonly string[]) => new Set(texts.join(' ').match(/[\w*]+/g))
 
 it.each(['k3s-ansible', 'techno-tim', 'pyratlabs'])('each variable of %s is used or named', (installer) => {
-  const code = ['defaults/main', 'vars/main/record']
-    .map((file) => read(`roles/k3s_cluster/${file}.yaml`))
+  const code = ['k3s_cluster/defaults/main', 'k3s_cluster/vars/main/record', 'kube_cluster/defaults/main']
+    .map((file) => read(`roles/${file}.yaml`))
     .join()
   const isUsed = (name: string) =>
-    documentedVariables().has(name) || name === 'k3s_node_ip' || new RegExp(`vars\\.${name}\\b`).test(code)
+    documentedVariables().has(name) || new RegExp(`vars\\.${name}\\b`).test(code)
   const names = namesOf(installer)
   const others = names.filter((name) => !isUsed(name))
   const found = findings(cluster(...others.map((name) => `${name}: other`)), { playbook: 'reset.yaml' })

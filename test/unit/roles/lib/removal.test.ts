@@ -184,6 +184,6 @@ it.each([
 ])('the drain of a Ready node waits for its pods only if its service runs: %s', (running, drain) => {
   const leave = [{ name: 'n1', host: 'a1', ready: true, cordoned: false, version: 'v1.34.2' }]
   const input = { kube_removal: { leave }, kube_state: { hosts: { a1: { running } } }, hostvars: { a1: {} } }
-  const drains = kubeRemovalDrains({ ...input, k3s_drain: {}, k3s_drain_timeout: null } as never)
+  const drains = kubeRemovalDrains({ ...input, kube_drain: {}, cluster_drain_timeout: null } as never)
   expect(drains.map((each) => each.drain)).toEqual([drain])
 })

@@ -11,39 +11,17 @@ import { installation, tsplayFiles } from '../adoption/installation.js'
 import { vars } from '../functions/given.js'
 import { cluster, release } from './clusters.js'
 
-const changed = (item: unknown) => ({ results: [{ changed: true, item }] })
-
-it.each([
-  ['nothing', {}, []],
-  ['the binary', { k3s_copied: { results: [{ changed: true }] } }, ['the binary']],
-  ['the images', { k3s_copied: { results: [{ changed: false }, { changed: true }] } }, []],
-  ['the runtime of NVIDIA', { k3s_nvidia: { stdout: 'unseen' } }, ['the runtime of NVIDIA']],
-  [
-    'a drop-in',
-    { node_prep_written: changed({ path: '/k/config.yaml.d/05.yaml' }) },
-    ['/k/config.yaml.d/05.yaml'],
-  ],
-  ['a sysctl file', { node_prep_written: changed({ path: '/etc/sysctl.d/90.conf' }) }, []],
-  [
-    'a drop-in of the unit',
-    { node_prep_gone: changed('/u/k3s.service.d/10.conf') },
-    ['/u/k3s.service.d/10.conf'],
-  ],
-])(
-  'after earlier copies of the host roles have changed %s, k3s lacks %j until its turn',
-  (_, host, files) => {
-    expect(kubeRestartReasons(vars(host), 'service')).toEqual(files)
-    expect(
-      kubeRestartReasons({ ...host, kube_restart_reasons: kubeHandledReasons(vars(host)) }, 'service'),
-    ).toEqual([])
-  },
-)
+it('k3s lacks a changed file until its turn', () => {
+  const host = vars({ kube_restart_reasons: [{ name: 'the binary', needs: 'service' }] })
+  expect(kubeRestartReasons(host, 'service')).toEqual(['the binary'])
+  expect(kubeRestartReasons({ kube_restart_reasons: kubeHandledReasons(host) }, 'service')).toEqual([])
+})
 
 it.each([
   [{ kube_restart_reasons: [{ name: 'a', needs: 'service' }] }, null],
   [{ kube_restart_reasons: [{ name: 'a', needs: 'runtime' }] }, 'restart'],
   [{ kube_restart_reasons: [{ name: 'a', needs: 'pods', handled: true }] }, null],
-  [{ kube_restart_reasons: [{ name: 'a', needs: 'runtime' }], cgroup_postponed: 'pods' }, 'pods'],
+  [{ kube_restart_reasons: [{ name: 'a', needs: 'runtime' }, { name: 'b', needs: 'pods' }] }, 'pods'],
 ])('with %j, the runtime needs %s', (host, needs) => {
   expect(kubeRuntimeNeeds(vars(host))).toBe(needs)
 })

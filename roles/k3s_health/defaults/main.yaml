@@ -1,1 +1,0 @@
-k3s_health_timeout: <%= 10 * cluster_timeout_factor %>

@@ -1,2 +1,0 @@
-dependencies:
-  - k3s_cluster

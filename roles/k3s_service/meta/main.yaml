@@ -1,0 +1,1 @@
+tsplay_version: 0.9.0-dev

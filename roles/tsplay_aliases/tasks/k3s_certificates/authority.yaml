@@ -1,2 +1,0 @@
-- import_tasks: new-ca.yaml
-- import_tasks: first.yaml

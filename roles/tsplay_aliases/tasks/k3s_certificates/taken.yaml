@@ -1,1 +1,0 @@
-- import_tasks: install-ca.yaml

@@ -1,1 +1,0 @@
-- import_tasks: query-nodes.yaml

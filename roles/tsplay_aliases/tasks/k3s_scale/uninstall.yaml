@@ -1,1 +1,0 @@
-- import_role: { name: kube_remove, tasks_from: uninstall }

@@ -1,1 +1,0 @@
-- import_role: { name: kube_scale, tasks_from: update-firewall }
