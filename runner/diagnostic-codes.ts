@@ -103,7 +103,8 @@ export const diagnosticCodes = {
       'site.yaml': '- hosts: all\n  roles: [container_runtime]\n',
       'roles/firewall/meta/main.yaml': 'tsplay_version: 0.0.1\n',
     },
-    prints: 'error: roles/firewall replaces the shipped role firewall, and is from 0.0.1. This is tsplay … [role-copy]',
+    prints:
+      'error: roles/firewall replaces the shipped role firewall, and is from 0.0.1. This is tsplay … [role-copy]',
   },
   'missing-handler': {
     meaning: 'A task notifies a handler that the play does not have.',

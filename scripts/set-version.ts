@@ -8,5 +8,6 @@ const line = new RegExp(`^( *${versionKey}: ).*`, 'm')
 for (const folder of ['roles', 'playbooks'])
   for (const name of readdirSync(folder, { recursive: true, encoding: 'utf8' })) {
     const path = `${folder}/${name}`
-    if (path.endsWith('.yaml')) writeFileSync(path, readFileSync(path, 'utf8').replace(line, `$1${readVersion()}`))
+    if (path.endsWith('.yaml'))
+      writeFileSync(path, readFileSync(path, 'utf8').replace(line, `$1${readVersion()}`))
   }

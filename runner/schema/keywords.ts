@@ -58,7 +58,10 @@ export const keywordDocs: Readonly<Record<string, readonly [Schema, string]>> = 
   hosts: [names, 'Pattern of the hosts that the play runs on.'],
   ignore_errors: [boolean, 'Continue if the task fails.'],
   ignore_unreachable: [boolean, 'Continue with a host that was unreachable.'],
-  import_playbook: [text, 'Import the plays of another playbook; its path is relative to this one. tsplay/NAME.yaml is a shipped one.'],
+  import_playbook: [
+    text,
+    'Import the plays of another playbook; its path is relative to this one. tsplay/NAME.yaml is a shipped one.',
+  ],
   index_var: [text, 'Variable for the index of the item, starting at 0.'],
   label: [anything, 'Text that the output shows for the item.'],
   listen: [names, 'More names by which tasks can notify the handler.'],

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
 import { withExtraVars } from '../../runner/app/options/extra-vars.js'
 import { parseOptions } from '../../runner/cli/parse-options.js'
-import { type CliOptions, exitCodes, run } from '../../runner/index.js'
+import { type AppOptions, exitCodes, run } from '../../runner/index.js'
 import { type ArgumentOption, checkOption } from '../../runner/modules/control/validate-argument-spec.js'
 import { diskFiles } from '../../runner/syntax/files.js'
 import { optionsOf, shippedRoles } from '../../scripts/docs/roles.js'
@@ -26,7 +26,7 @@ function copyFixture(): string {
 }
 
 /** The options of the first release. Options added since must stay optional. */
-const firstOptions: CliOptions = {
+const firstOptions: AppOptions = {
   playbooks: ['play.yaml'],
   inventories: ['h1,'],
   limit: undefined,
@@ -82,8 +82,6 @@ describe('compatibility with the first release', () => {
   it('still accepts every role variable in that inventory', () => {
     const roles = shippedRoles()
     const options = new Map<string, ArgumentOption>(roles.flatMap((role) => Object.entries(optionsOf(role))))
-    const { former_names } = parse(read('../../../roles/tsplay_aliases/meta/main.yaml'))
-    for (const [name, former] of Object.entries<string>(former_names)) options.set(former, options.get(name)!)
     const { k3s_cluster } = parse(read('inventory.yaml'))
     const variables = Object.entries(k3s_cluster.vars).filter(([name]) => !name.startsWith('ansible_'))
     expect(variables.length).toBeGreaterThan(100)

@@ -12,7 +12,10 @@ const root = resolve(import.meta.dirname, '../..')
 function projectWith(fixture: string, edit = (text: string) => text) {
   const dir = temporaryFolder(readStoredFiles('project'))
   const files = Object.entries(readStoredFiles(fixture, { PROJECT: dir, TSPLAY: root }))
-  return { dir, journal: temporaryFolder(Object.fromEntries(files.map(([name, text]) => [name, edit(text)]))) }
+  return {
+    dir,
+    journal: temporaryFolder(Object.fromEntries(files.map(([name, text]) => [name, edit(text)]))),
+  }
 }
 
 async function tsplay(cwd: string, ...args: string[]) {
@@ -30,7 +33,11 @@ it('shows a journal', async () => {
 describe.each(['resume-format-1', 'resume-format-2'])('%s', (fixture) => {
   async function resume({ dir, journal }: ReturnType<typeof projectWith>) {
     writeFileSync(join(dir, 'open'), '')
-    const ran = await runInFolder(dir, ['-i', join(dir, 'inventory.yaml'), '--journal', journal, '--resume', 'play.yaml'], {})
+    const ran = await runInFolder(
+      dir,
+      ['-i', join(dir, 'inventory.yaml'), '--journal', journal, '--resume', 'play.yaml'],
+      {},
+    )
     expect(ran.messages.toSorted(), ran.stderr).toEqual([1, 2, 3, 4].map((n) => `h${n}: shared-2`))
     return ran
   }
@@ -52,5 +59,7 @@ it('reads a saved plan, and refuses it only for its version', async () => {
   const dir = temporaryFolder(readStoredFiles('project'))
   const { code, text } = await tsplay(dir, 'apply', '--plan', storedPath('saved-plan.json'))
   expect([code, existsSync(join(dir, 'applied'))]).toEqual([3, false])
-  expect(text).toMatch(/no longer holds\n +gone: tsplay 0\.5\.0\n +new: tsplay \S+\n +new: the roles and playbooks of tsplay\nSave/)
+  expect(text).toMatch(
+    /no longer holds\n +gone: tsplay 0\.5\.0\n +new: tsplay \S+\n +new: the roles and playbooks of tsplay\nSave/,
+  )
 })

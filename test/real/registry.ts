@@ -90,7 +90,12 @@ export const registry = {
     'the real Flux and Argo CD; a server with Helm. The Helm controller of v1.35 and later, and `retry`, only in a model',
   ),
   'k3s-encrypted': k3s('a pod reads passwords from vault and sops files; disabling Traefik'),
-  'k3s-traefik': entry('k3s', 'earlier')("Traefik's first installation, and its upgrade from chart 37 to 39; no run of Helm on a cluster of the last release"),
+  'k3s-traefik': entry(
+    'k3s',
+    'earlier',
+  )(
+    "Traefik's first installation, and its upgrade from chart 37 to 39; no run of Helm on a cluster of the last release",
+  ),
   'k3s-replace': entry('k3s', 'tofu')(
     '`replace.yaml` on a pool of two: a killed run, failing new hosts. A Deployment must serve every request',
     'an old host that is down, except with the stand-in',

@@ -13,7 +13,9 @@ export const readStored = (name: string, places: Places = {}): string =>
 
 /** Reads the files of a fixture that is a directory, by name. */
 export const readStoredFiles = (name: string, places: Places = {}): Record<string, string> =>
-  Object.fromEntries(readdirSync(storedPath(name)).map((file) => [file, readStored(`${name}/${file}`, places)]))
+  Object.fromEntries(
+    readdirSync(storedPath(name)).map((file) => [file, readStored(`${name}/${file}`, places)]),
+  )
 
 /** Unpacks a fixture that is an archive, and returns the directory. */
 export function unpackStored(name: string, dir: string): string {

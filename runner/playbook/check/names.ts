@@ -11,8 +11,7 @@ export function extendNames(known: KnownNames, layers: readonly Layer[]): KnownN
   const layerNames = (): string[] => layers.flatMap((layer) => [...layer.vars.keys()])
   return {
     used: known.used,
-    has: (name) =>
-      known.has(name) || layers.some((layer) => layer.vars.has(name)),
+    has: (name) => known.has(name) || layers.some((layer) => layer.vars.has(name)),
     guess: (name) => didYouMean(name, layerNames()) ?? known.guess(name),
   }
 }

@@ -100,7 +100,8 @@ const effectsScenario: Scenario<Cluster> = {
 export const kubeadmScenarios = {
   'kubeadm-daily': scenarioOf({
     servers: 1,
-    steps: 'check create again plan verifyInTerminal packets person wrongBackups storedBackup scale restartingApi reset',
+    steps:
+      'check create again plan verifyInTerminal packets person wrongBackups storedBackup scale restartingApi reset',
   }),
   'kubeadm-shards': scenarioOf({ servers: 1, steps: 'prepare create shards reset' }),
   'kubeadm-single': scenarioOf({

@@ -8,7 +8,13 @@ import { documents, type Site } from './site.js'
 /** An object of a fixture. They are in the order of their creation. */
 interface StoredObject {
   readonly kind: string
-  readonly metadata: { name: string; namespace?: string; uid: string; creationTimestamp: string; labels?: Record<string, string> }
+  readonly metadata: {
+    name: string
+    namespace?: string
+    uid: string
+    creationTimestamp: string
+    labels?: Record<string, string>
+  }
   readonly data?: { readonly format?: string }
   /** The decoded content of a Secret of Helm. */
   readonly release?: { readonly info: { readonly first_deployed: string } }
@@ -19,20 +25,29 @@ const wordsOf = ({ kind, metadata: { name, namespace = 'default' } }: StoredObje
 
 const isRecord = ({ metadata }: StoredObject): boolean => metadata.name === 'tsplay-addons'
 
-const managerOf = ({ metadata }: StoredObject): string => metadata.labels?.['app.kubernetes.io/managed-by'] === 'Helm' ? 'helm' : 'kubectl-client-side-apply'
+const managerOf = ({ metadata }: StoredObject): string =>
+  metadata.labels?.['app.kubernetes.io/managed-by'] === 'Helm' ? 'helm' : 'kubectl-client-side-apply'
 
 const hasUids = (object: StoredObject): boolean => isRecord(object) && object.data?.format === '2'
 
 /** Returns the object as if it were created at `now`. */
-function renewed({ release, metadata: { uid, creationTimestamp, ...metadata }, ...rest }: StoredObject, now: string): object {
+function renewed(
+  { release, metadata: { uid, creationTimestamp, ...metadata }, ...rest }: StoredObject,
+  now: string,
+): object {
   if (!release) return { ...rest, metadata }
-  const json = JSON.stringify({ ...release, info: { ...release.info, first_deployed: now, last_deployed: now } })
+  const json = JSON.stringify({
+    ...release,
+    info: { ...release.info, first_deployed: now, last_deployed: now },
+  })
   return { ...rest, metadata, data: { release: btoa(gzipSync(json).toString('base64')) } }
 }
 
 /** Gives the cluster the objects and the record that an earlier release has left. References to their UIDs get the new ones. */
 export async function loadObjects(site: Site, fixture: string): Promise<void> {
-  const objects: StoredObject[] = JSON.parse(readStored(fixture, { REPO: site.place.repo, PROJECT: site.place.dir }))
+  const objects: StoredObject[] = JSON.parse(
+    readStored(fixture, { REPO: site.place.repo, PROJECT: site.place.dir }),
+  )
   const uids = new Map<string, string>()
   const withUids = (object: object): object =>
     JSON.parse([...uids].reduce((text, [old, uid]) => text.replaceAll(old, uid), JSON.stringify(object)))

@@ -56,7 +56,10 @@ async function earlierCluster(site: Site): Promise<void> {
     ...vars(0, { redirections }),
     ...charts(site.chart('carried', [hook('carried')], { version: undefined })),
   })
-  await new Site({ ...site.place, program: buildIn(resolve(options.earlier)).program }).run(0, site.place.command)
+  await new Site({ ...site.place, program: buildIn(resolve(options.earlier)).program }).run(
+    0,
+    site.place.command,
+  )
   const state = async () => [
     await revisions(site),
     await site.helmRuns('carried'),

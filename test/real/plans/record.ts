@@ -59,18 +59,26 @@ function fromEvents(stdout: string, code: number): object {
   const { problems, summaries } = readReport(stdout)
   if (code !== 0)
     return { problems: sortedSet(problems.map(({ code, cause, remedies }) => ({ code, cause, remedies }))) }
-  const { lines, data } = summaries.find(({ title }) => title === 'Plan') ?? assert.fail('the run has no plan')
+  const { lines, data } =
+    summaries.find(({ title }) => title === 'Plan') ?? assert.fail('the run has no plan')
   return { lines, data }
 }
 
 async function planOf(cluster: Cluster, situation: Situation): Promise<object> {
   const words = situation.command.split(' ')
   const isPlan = words[0] === 'plan'
-  const { code, stdout } = await cluster.run([...words, ...(isPlan ? ['--output=json'] : ['--check', '--output=jsonl'])], {
-    cwd: writeProject(cluster, situation),
-    exitCodes: isPlan ? [0] : [0, 2, 4],
-  })
-  return { command: `tsplay ${situation.command}`, exitCode: code, ...(isPlan ? fromJson(stdout) : fromEvents(stdout, code)) }
+  const { code, stdout } = await cluster.run(
+    [...words, ...(isPlan ? ['--output=json'] : ['--check', '--output=jsonl'])],
+    {
+      cwd: writeProject(cluster, situation),
+      exitCodes: isPlan ? [0] : [0, 2, 4],
+    },
+  )
+  return {
+    command: `tsplay ${situation.command}`,
+    exitCode: code,
+    ...(isPlan ? fromJson(stdout) : fromEvents(stdout, code)),
+  }
 }
 
 /** Compares the plans of the situations with test/recorded/plans/DISTRIBUTION-STATE.json. `npm run record:plans` rewrites those files. */

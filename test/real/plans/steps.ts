@@ -35,7 +35,9 @@ function kubeletSetting(cluster: Cluster): object {
 }
 
 const fixedSetting = (cluster: Cluster): object =>
-  isKubeadm(cluster) ? { kubeadm_pod_subnet: '10.99.0.0/16' } : { extra_server_args: '--cluster-cidr=10.99.0.0/16' }
+  isKubeadm(cluster)
+    ? { kubeadm_pod_subnet: '10.99.0.0/16' }
+    : { extra_server_args: '--cluster-cidr=10.99.0.0/16' }
 
 /** Runs `action` while a node has a local volume. */
 async function withVolume(cluster: Cluster, node: string, action: () => Promise<void>): Promise<void> {
@@ -80,7 +82,10 @@ export async function plansOfOneServer(cluster: Cluster): Promise<void> {
     'scale adds an agent, and restarts no Ready node': { command: 'scale', vars: setting, ...grown },
     'scale lacks hosts': { command: 'scale --pool agent --replicas 3', ...grown },
     'scale prunes': { command: 'scale --prune', agents: [] },
-    'replace joins before it removes': { command: 'replace --pool agent --old agent-1 --replicas 1', ...grown },
+    'replace joins before it removes': {
+      command: 'replace --pool agent --old agent-1 --replicas 1',
+      ...grown,
+    },
     'replace lacks a new host': { command: 'replace --pool agent --old agent-1 --replicas 1' },
     'remove-node removes an agent': { command: 'remove-node agent-1' },
     'remove-node keeps the last server': { command: 'remove-node server-1' },
@@ -129,7 +134,10 @@ export async function plansOfThreeServers(cluster: Cluster): Promise<void> {
       'apply upgrades and changes a setting': { command: 'apply', vars: { ...next, ...setting } },
       'apply shrinks a pool': { command: 'plan', vars: { cluster_pool_sizes: { agent: 1 } } },
       'apply removes the first server': { command: 'apply --prune', servers: threeServers.slice(1) },
-      'cluster keeps a pool that is too large': { command: 'cluster', vars: { cluster_pool_sizes: { agent: 1 } } },
+      'cluster keeps a pool that is too large': {
+        command: 'cluster',
+        vars: { cluster_pool_sizes: { agent: 1 } },
+      },
       'cluster does not turn an agent into a server': {
         command: 'cluster',
         servers: [...threeServers, 'agent-1'],
@@ -147,7 +155,9 @@ export async function plansOfThreeServers(cluster: Cluster): Promise<void> {
 export async function plansOfLostHosts(cluster: Cluster): Promise<void> {
   const lost = ['server-3', 'agent-2']
   for (const host of lost) await cluster.lab.cut(host)
-  await eventually(async () => assert.equal((await cluster.kubectl('get nodes')).match(/NotReady/g)?.length, 2))
+  await eventually(async () =>
+    assert.equal((await cluster.kubectl('get nodes')).match(/NotReady/g)?.length, 2),
+  )
   const left = { servers: threeServers.slice(0, 2), agents: ['agent-1'] }
   await expectPlans(cluster, 'lost-hosts', {
     'apply skips no server': { command: 'apply --skip-unreachable' },

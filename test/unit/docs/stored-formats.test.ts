@@ -5,8 +5,15 @@ import { storedPath } from '../../support/stored.js'
 
 const read = (path: string): string => readFileSync(`${root}/${path}`, 'utf8')
 
-const rows = read('docs/journal.md').split('## Stored formats')[1]!.match(/^\| .*/gm)!.slice(1)
-const fixturesOf = (row: string): string[] => row.split('|').at(-2)!.match(/[^`, ]+/g) ?? []
+const rows = read('docs/journal.md')
+  .split('## Stored formats')[1]!
+  .match(/^\| .*/gm)!
+  .slice(1)
+const fixturesOf = (row: string): string[] =>
+  row
+    .split('|')
+    .at(-2)!
+    .match(/[^`, ]+/g) ?? []
 
 it('each stored format has a fixture, and each fixture a format', () => {
   expect(rows.filter((row) => fixturesOf(row).length === 0)).toEqual([])

@@ -40,9 +40,16 @@ it('states this version in each shipped role and playbook', () => {
   const playbooks = readdirSync(`${root}/playbooks`, { recursive: true, encoding: 'utf8' }).filter(
     (name) => name.endsWith('.yaml') && name !== 'parts/options.yaml',
   )
-  expect([roles, playbooks]).toEqual([expect.arrayContaining(['firewall']), expect.arrayContaining(['apply.yaml'])])
-  expect(roles.filter((role) => versionOfRole(`${root}/roles/${role}`, diskFiles()) !== readVersion())).toEqual([])
-  expect(playbooks.filter((name) => !readFileSync(`${root}/playbooks/${name}`, 'utf8').includes(stamp))).toEqual([])
+  expect([roles, playbooks]).toEqual([
+    expect.arrayContaining(['firewall']),
+    expect.arrayContaining(['apply.yaml']),
+  ])
+  expect(
+    roles.filter((role) => versionOfRole(`${root}/roles/${role}`, diskFiles()) !== readVersion()),
+  ).toEqual([])
+  expect(
+    playbooks.filter((name) => !readFileSync(`${root}/playbooks/${name}`, 'utf8').includes(stamp)),
+  ).toEqual([])
 })
 
 describe('a copy of a role', () => {
@@ -50,7 +57,9 @@ describe('a copy of a role', () => {
     const cwd = projectWith('roles/firewall')
     appendFileSync(`${cwd}/roles/firewall/tasks/main.yaml`, '- { name: My edit, debug: { msg: mine } }\n')
     const tasks = load(cwd, 'cluster.yaml').plays.flatMap(allTasks)
-    expect(tasks.filter(({ span }) => span.file.text.slice(span.start, span.end).includes('My edit'))).not.toEqual([])
+    expect(
+      tasks.filter(({ span }) => span.file.text.slice(span.start, span.end).includes('My edit')),
+    ).not.toEqual([])
   })
 
   it.each([
@@ -102,11 +111,15 @@ describe('a copy of a playbook', () => {
   ])('is refused if %s has the line %j', (name, line) => {
     const cwd = projectWith('playbooks')
     restamp(`${cwd}/playbooks/${name}`, line)
-    expect(errorsOf(cwd, 'backup.yaml')).toEqual([expect.stringContaining(`role-copy: playbooks/${name} is a copy`)])
+    expect(errorsOf(cwd, 'backup.yaml')).toEqual([
+      expect.stringContaining(`role-copy: playbooks/${name} is a copy`),
+    ])
   })
 
   it('is refused if it imports a shipped part without a version', () => {
-    const cwd = temporaryFolder({ 'site.yaml': `- import_playbook: ${root}/playbooks/parts/shared/survey.yaml\n` })
+    const cwd = temporaryFolder({
+      'site.yaml': `- import_playbook: ${root}/playbooks/parts/shared/survey.yaml\n`,
+    })
     expect(errorsOf(cwd, 'site.yaml')).toEqual([expect.stringMatching(/^role-copy: site.yaml /)])
   })
 
@@ -123,7 +136,10 @@ describe('a copy of a playbook', () => {
 describe('an unrelated role with the name of a shipped one', () => {
   const jinjaTask = '- debug: msg="own on {{ inventory_hostname }}"\n'
   const namesakes = Object.fromEntries(
-    ['k3s_server', 'k3s_agent', 'k3s_upgrade', 'k3s_status'].map((role) => [`roles/${role}/tasks/main.yml`, jinjaTask]),
+    ['k3s_server', 'k3s_agent', 'k3s_upgrade', 'k3s_status'].map((role) => [
+      `roles/${role}/tasks/main.yml`,
+      jinjaTask,
+    ]),
   )
 
   it('is skipped by a shipped playbook, if it is one of k3s-ansible', () => {

@@ -4,8 +4,8 @@ import { expect, it } from 'vitest'
 import { parse } from 'yaml'
 
 const roles = fileURLToPath(new URL('../../../roles/', import.meta.url))
-const files = readdirSync(roles, { recursive: true, encoding: 'utf8' }).filter(
-  (path) => path.endsWith('.yaml'),
+const files = readdirSync(roles, { recursive: true, encoding: 'utf8' }).filter((path) =>
+  path.endsWith('.yaml'),
 )
 
 /** Maps each name found in the matching files to the roles that define it. */

@@ -21,7 +21,15 @@ it.each([
   [{ kube_restart_reasons: [{ name: 'a', needs: 'service' }] }, null],
   [{ kube_restart_reasons: [{ name: 'a', needs: 'runtime' }] }, 'restart'],
   [{ kube_restart_reasons: [{ name: 'a', needs: 'pods', handled: true }] }, null],
-  [{ kube_restart_reasons: [{ name: 'a', needs: 'runtime' }, { name: 'b', needs: 'pods' }] }, 'pods'],
+  [
+    {
+      kube_restart_reasons: [
+        { name: 'a', needs: 'runtime' },
+        { name: 'b', needs: 'pods' },
+      ],
+    },
+    'pods',
+  ],
 ])('with %j, the runtime needs %s', (host, needs) => {
   expect(kubeRuntimeNeeds(vars(host))).toBe(needs)
 })
