@@ -4,7 +4,7 @@
 
 - name: Check that the command of the backups can run
   fail: { code: wrong-setting, problems: [<%= kubeCommandWithEtcd() %>] }
-  when: k3s_backup_command !== null && k3s_has_etcd
+  when: k3s_timer_command !== null && k3s_has_etcd
 
 - name: Check that the server can run the timer
   when: k3s_needs_timer

@@ -10,10 +10,10 @@
       loop: [copy-sqlite.sh, scheduled.sh]
 
     - include_tasks: export.yaml
-      when: k3s_backup_command !== null
+      when: k3s_timer_command !== null
 
     - include_role: { name: kube_backup, tasks_from: command }
-      vars: { kube_timer_scripts: <%= k3s_timer_scripts %>, kube_timer_command: <%= k3s_backup_command %> }
+      vars: { kube_timer_scripts: <%= k3s_timer_scripts %>, kube_timer_command: <%= k3s_timer_command %> }
 
     - include_role: { name: kube_backup, tasks_from: timer }
       vars: { kube_timer_files: "<%= kubeTimerUnits(k3s_timer_scripts + '/scheduled.sh', { ...k3s_backup_timer, isPersistent: true }) %>" }

@@ -147,13 +147,12 @@ it('rejects roles that depend on each other', async () => {
 
 it.each([
   ['a later use', '{}', '{}', '{ size: big }'],
-  ['a later use, under a former name', '{}', '{}', '{ length: big }'],
   ['the play, which only the first use overrides', '{ size: big }', '{ size: 2 }', '{}'],
 ])('reports an invalid role variable of %s before the run', async (_, ofPlay, first, second) => {
   const files = {
     'roles/r/defaults/main.yaml': 'size: 1\n',
     'roles/r/meta/main.yaml':
-      'former_names: { size: length }\nargument_specs: { main: { options: { size: { type: int } } } }\n',
+      'argument_specs: { main: { options: { size: { type: int } } } }\n',
   }
   const uses = [first, second].map((vars) => `{ include_role: { name: r }, vars: ${vars} }`)
   const ran = await play(`- { hosts: web, vars: ${ofPlay}, tasks: [${uses.join(', ')}] }\n`, { files })

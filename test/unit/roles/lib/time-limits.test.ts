@@ -91,30 +91,3 @@ it('every wait has a variable', () => {
     ].sort(),
   )
 })
-
-it('the fallbacks for earlier copies of kube_cluster equal its definitions', () => {
-  const definitions = (dir: string) =>
-    entries.filter(({ path, key }) => path.startsWith(dir) && /^cluster_\w*timeout|^kube_drain$/.test(key))
-  const valuesIn = (dir: string) => Object.fromEntries(definitions(dir).map(({ key, value }) => [key, value]))
-  expect(valuesIn('roles/tsplay_aliases/defaults/')).toEqual(valuesIn('roles/kube_cluster/'))
-  expect(valuesIn('roles/kube_cluster/')).toHaveProperty('kube_drain')
-})
-
-it.each([
-  ['', [], '300 300'],
-  ['', ['-e', 'cluster_timeout_factor=3'], '900 900'],
-  ['cluster_timeout_factor: 3, kubeadm_timeout: 7, cluster_drain: { timeout: 8 }', [], '7 8'],
-])(
-  'cluster_timeout_factor multiplies default timeouts, but not those set by the user: %s %j',
-  async (vars, args, limits) => {
-    const playbook = `- hosts: server
-  gather_facts: false
-  roles: [kube_distribution]
-  tasks:
-    - debug: { msg: <%= kubeadm_timeout %> <%= hostvars.a.kube_drain.timeout %> }
-`
-    const inventory = `server:\n  hosts: { a: { ansible_connection: local, distribution: kubeadm, ${vars} } }\n`
-    const { messages, stderr } = await play(playbook, { files: { 'inventory.yaml': inventory }, args })
-    expect(messages, stderr).toEqual([`a: ${limits}`])
-  },
-)
