@@ -1,5 +1,5 @@
 import { createRequire } from 'node:module'
-import { dirname } from 'node:path'
+import { dirname, resolve } from 'node:path'
 import { compileFunction } from 'node:vm'
 import type { BuildFailure, Message } from 'esbuild'
 import { guardedFs, guardedPromises } from '../disk.js'
@@ -72,9 +72,7 @@ function diagnosticsOf(failure: BuildFailure, files: Files): Diagnostic[] {
 }
 
 function spanOf({ location }: Message, files: Files): Span | undefined {
-  const source =
-    location &&
-    files.read(location.file.startsWith('/') ? location.file : `${process.cwd()}/${location.file}`)
+  const source = location && files.read(resolve(location.file))
   if (!location || !source) return undefined
   const before = source.text
     .split('\n')

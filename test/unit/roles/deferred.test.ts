@@ -120,7 +120,7 @@ describe('deferred includes', () => {
   })
 
   it.each([
-    ['firewall', false],
+    ['k3s_rootless', false],
     ['my_application', true],
   ])('with a project role named %s, are deferred: %s', (role, isDeferred) => {
     const cwd = temporaryFolder({ ...copyOf(role), [`roles/${role}/tasks/main.yaml`]: '[]\n' })

@@ -1,6 +1,7 @@
 import { resolve } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { apiVipProblem } from '../../../../roles/api_vip/functions/address.js'
+import { readVersion } from '../../../../runner/version.js'
 import { runInFolder, temporaryFolder } from '../../../support/playbook.js'
 
 const shipped = (name: string) =>
@@ -23,7 +24,7 @@ async function run(playbook: string, inventory: object, files: Record<string, st
 }
 
 const show = (value: string) =>
-  `${shipped('kubeadm/kubespray.yaml')}- { hosts: all, gather_facts: false, roles: [kube_distribution], tasks: [{ debug: { msg: "<%= toJson(${value}) %>" } }] }`
+  `- { description: Shows a value., tsplay_version: ${readVersion()} }\n${shipped('parts/shared/kubespray.yaml')}- { hosts: all, gather_facts: false, roles: [kube_distribution], tasks: [{ debug: { msg: "<%= toJson(${value}) %>" } }] }`
 
 describe('validation before connecting', () => {
   const inventory = (vars: object) => ({
