@@ -139,6 +139,9 @@ export const registry = {
   'kubeadm-shards': kubeadm('`prepare.yaml`; three shards in pods'),
   'kubeadm-apply': kubeadm('the steps of `k3s-apply`, with ufw, own CAs, zones and a deleted chart'),
   'kubeadm-earlier': entry('earlier')(earlier),
+  'kubeadm-plans': kubeadm(
+    'the recorded plans: empty hosts, one server, a cluster in use, three servers, lost hosts',
+  ),
   'kubeadm-in-use': kubeadm(
     'a local volume through a scale-down and a removal; a reinstalled host; a new host name',
   ),

@@ -1,12 +1,6 @@
 import { afterAll, beforeAll, it } from 'vitest'
 import { Cluster } from '../../real/driver/cluster.js'
-import {
-  plansOfClusterInUse,
-  plansOfEmptyHosts,
-  plansOfLostHosts,
-  plansOfOneServer,
-  plansOfThreeServers,
-} from '../../real/plans/steps.js'
+import { planSteps } from '../../real/plans/steps.js'
 import { openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
 import { program } from '../program.js'
@@ -28,15 +22,4 @@ beforeAll(async () => {
 })
 afterAll(freshHosts)
 
-it('empty hosts', () => plansOfEmptyHosts(cluster))
-
-it('one server', async () => {
-  await cluster.play('apply')
-  await plansOfOneServer(cluster)
-})
-
-it('a cluster in use', () => plansOfClusterInUse(cluster))
-
-it('three servers', () => plansOfThreeServers(cluster))
-
-it('lost hosts', () => plansOfLostHosts(cluster))
+for (const [name, step] of Object.entries(planSteps)) it(name, () => step(cluster))

@@ -6,7 +6,7 @@ import { kubeadmLosses } from '../losses/scenario.js'
 import { packets } from '../network/packets.js'
 import { objectsScenario } from '../objects/scenario.js'
 import { offsiteScenario } from '../offsite/scenario.js'
-import * as recordedPlans from '../plans/steps.js'
+import { planSteps } from '../plans/steps.js'
 import { earlierSteps } from '../shared/earlier.js'
 import { sharedSteps } from '../shared/steps.js'
 import * as adoption from './adoption.js'
@@ -51,7 +51,6 @@ const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
   ...failures,
   ...sources,
   ...unfinished,
-  ...recordedPlans,
   ...sharedSteps,
 }
 
@@ -95,6 +94,13 @@ const effectsScenario: Scenario<Cluster> = {
   order: 'bare copiedManifest deletedProxy failedProbes deadRestore kubeletSettings calicoLeftovers'.split(
     ' ',
   ),
+}
+
+const plansScenario: Scenario<Cluster> = {
+  lab: { nodes: 5, servers: 3, kubeadm: true, k3s: '' },
+  prepare: (lab) => new Cluster(lab).configure(['server-1'], ['agent-1']),
+  open: (lab) => new Cluster(lab),
+  steps: planSteps,
 }
 
 export const kubeadmScenarios = {
@@ -163,6 +169,7 @@ export const kubeadmScenarios = {
   }),
   'kubeadm-earlier': scenarioOf({ servers: 3, steps: earlierSteps.join(' ') }),
   'kubeadm-effects': effectsScenario,
+  'kubeadm-plans': plansScenario,
   'kubeadm-objects': objectsScenario(false),
   'kubeadm-losses': kubeadmLosses,
   'kubeadm-offsite': offsiteScenario('kubeadm'),

@@ -48,7 +48,7 @@ async function withVolume(cluster: Cluster, node: string, action: () => Promise<
 }
 
 /** Needs empty hosts, and an inventory with server-1 and agent-1. */
-export const plansOfEmptyHosts = (cluster: Cluster): Promise<void> =>
+const plansOfEmptyHosts = (cluster: Cluster): Promise<void> =>
   expectPlans(cluster, 'empty', {
     'apply creates a cluster': { command: 'apply', vars: { cluster_manifests: [map('notes')] } },
     'cluster creates a single server': { command: 'cluster', agents: [] },
@@ -58,8 +58,9 @@ export const plansOfEmptyHosts = (cluster: Cluster): Promise<void> =>
     'remove-node finds no cluster': { command: 'remove-node agent-1' },
   })
 
-/** Needs a cluster of server-1 and agent-1, and the empty host agent-2. */
-export async function plansOfOneServer(cluster: Cluster): Promise<void> {
+/** Creates that cluster. agent-2 stays empty. */
+async function plansOfOneServer(cluster: Cluster): Promise<void> {
+  await cluster.play('apply')
   const [setting, next] = [kubeletSetting(cluster), version(cluster, 1)]
   const grown = { agents: twoAgents }
   const unreachable = ['agent-1']
@@ -95,7 +96,7 @@ export async function plansOfOneServer(cluster: Cluster): Promise<void> {
 }
 
 /** Needs the same cluster. It gives it objects, a label and a volume for a while. */
-export async function plansOfClusterInUse(cluster: Cluster): Promise<void> {
+async function plansOfClusterInUse(cluster: Cluster): Promise<void> {
   const applied = {
     cluster_manifests: [object('v1', 'Namespace', 'shop'), map('notes'), map('dropped')],
     cluster_node_labels: { rack: 'r1' },
@@ -124,7 +125,7 @@ export async function plansOfClusterInUse(cluster: Cluster): Promise<void> {
 }
 
 /** Grows the cluster to three servers and two agents. */
-export async function plansOfThreeServers(cluster: Cluster): Promise<void> {
+async function plansOfThreeServers(cluster: Cluster): Promise<void> {
   cluster.setGroups(threeServers, twoAgents)
   await cluster.play('apply')
   const [setting, next] = [kubeletSetting(cluster), version(cluster, 1)]
@@ -152,7 +153,7 @@ export async function plansOfThreeServers(cluster: Cluster): Promise<void> {
 }
 
 /** Needs that cluster. It cuts the power of a server and an agent. */
-export async function plansOfLostHosts(cluster: Cluster): Promise<void> {
+async function plansOfLostHosts(cluster: Cluster): Promise<void> {
   const lost = ['server-3', 'agent-2']
   for (const host of lost) await cluster.lab.cut(host)
   await eventually(async () =>
@@ -172,4 +173,13 @@ export async function plansOfLostHosts(cluster: Cluster): Promise<void> {
     'remove-node removes lost nodes': { command: 'remove-node server-3 agent-2' },
     'remove-node risks no quorum': { command: 'remove-node server-2' },
   })
+}
+
+/** Each step builds on the one before. */
+export const planSteps = {
+  plansOfEmptyHosts,
+  plansOfOneServer,
+  plansOfClusterInUse,
+  plansOfThreeServers,
+  plansOfLostHosts,
 }
