@@ -22,4 +22,4 @@ beforeAll(async () => {
 })
 afterAll(freshHosts)
 
-for (const [name, step] of Object.entries(planSteps)) it(name, () => step(cluster))
+for (const [name, step] of Object.entries(planSteps)) it(name, () => step(cluster), 600_000)

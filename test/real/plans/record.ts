@@ -17,17 +17,23 @@ export interface Situation {
   readonly vars?: object
   /** Hosts whose SSH port is closed. */
   readonly unreachable?: readonly string[]
+  /** Hosts that are off. */
+  readonly lost?: readonly string[]
 }
 
 export type Situations = Readonly<Record<string, Situation>>
 
 function writeProject(cluster: Cluster, situation: Situation): string {
-  const { servers = cluster.servers, agents = cluster.agents, vars, unreachable = [] } = situation
+  const { servers = cluster.servers, agents = cluster.agents, vars, unreachable = [], lost = [] } = situation
   const groupOf = (names: readonly string[]) => ({
     hosts: Object.fromEntries(
       names.map((name) => [
         name,
-        { ansible_host: cluster.addressOf(name), ...(unreachable.includes(name) && { ansible_port: 1 }) },
+        {
+          ansible_host: cluster.addressOf(name),
+          ...(unreachable.includes(name) && { ansible_port: 1 }),
+          ...([...unreachable, ...lost].includes(name) && { ansible_timeout: 2 }),
+        },
       ]),
     ),
   })
@@ -57,6 +63,13 @@ function fromJson(stdout: string): object {
 /** Returns the plan in the events of a run, or its refusal. Nothing of it names a role or a task file. */
 function fromEvents(stdout: string, code: number): object {
   const { problems, summaries } = readReport(stdout)
+  // A host that is off gives a timeout or no route, by chance.
+  if (code === 4)
+    return {
+      remedies: sortedSet(
+        problems.flatMap(({ remedies = [] }) => remedies.filter(({ text }) => !text.startsWith('hint:'))),
+      ),
+    }
   if (code !== 0)
     return { problems: sortedSet(problems.map(({ code, cause, remedies }) => ({ code, cause, remedies }))) }
   const { lines, data } =
@@ -89,6 +102,8 @@ export async function expectPlans(cluster: Cluster, state: string, situations: S
     .replaceAll(cluster.lab.dir, 'LAB')
     .replaceAll(`${stateOf(cluster.lab.dir).subnet}.`, '198.51.100.')
     .replace(/\/var\/cache\/tsplay-lab\/\w+\/root/g, 'FILES')
+    // This number depends on the kernel of the machine.
+    .replace(/-v lists \d+ more changes?/g, '-v lists N more changes')
   const name = `${isKubeadm(cluster) ? 'kubeadm' : 'k3s'}-${state}.json`
   await expect(`${text}\n`).toMatchFileSnapshot(resolve(import.meta.dirname, '../../recorded/plans', name))
 }

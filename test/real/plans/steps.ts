@@ -1,6 +1,6 @@
 /** The situations of the recorded plans, by the state of the cluster. Both distributions share them. */
 import assert from 'node:assert/strict'
-import { mkdirSync, rmSync, symlinkSync } from 'node:fs'
+import { cpSync, mkdirSync, rmSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { kubeadmReleases } from '../../lab/kubeadm/releases.js'
 import { type Cluster, isKubeadm } from '../driver/cluster.js'
@@ -12,11 +12,14 @@ import { expectPlans } from './record.js'
 const threeServers = ['server-1', 'server-2', 'server-3']
 const twoAgents = ['agent-1', 'agent-2']
 
-/** Returns the variables of a version. A plan runs none of its programs, so the installed ones stand in for those of kubeadm. */
+/** Returns the variables of a version. A plan runs none of its programs, so the installed ones stand in for those that the lab lacks. */
 function version(cluster: Cluster, minors: 1 | 2 | -1): object {
   if (!isKubeadm(cluster)) {
     const k3s_version = { 1: 'v1.34.2+k3s1', 2: 'v1.35.0+k3s1', '-1': 'v1.32.9+k3s1' }[minors]
-    return { k3s_version, airgap_dir: join(cluster.lab.dir, 'k3s', minors === -1 ? '' : k3s_version) }
+    if (minors > 0) return { k3s_version, airgap_dir: join(cluster.lab.dir, 'k3s', k3s_version) }
+    const airgap_dir = join(cluster.dir, k3s_version)
+    cpSync(String(cluster.vars.airgap_dir), airgap_dir, { recursive: true })
+    return { k3s_version, airgap_dir }
   }
   const kubeadm_version = { 1: 'v1.34.3', 2: 'v1.35.0', '-1': 'v1.32.9' }[minors]
   const airgap_dir = join(cluster.dir, kubeadm_version)
@@ -161,7 +164,7 @@ async function plansOfLostHosts(cluster: Cluster): Promise<void> {
   )
   const left = { servers: threeServers.slice(0, 2), agents: ['agent-1'] }
   await expectPlans(cluster, 'lost-hosts', {
-    'apply skips no server': { command: 'apply --skip-unreachable' },
+    'apply skips no server': { command: 'apply --skip-unreachable', lost },
     'apply removes lost nodes first': { command: 'apply --prune', vars: kubeletSetting(cluster), ...left },
     'cluster risks no quorum': { command: 'cluster', vars: kubeletSetting(cluster), ...left },
     'upgrade risks no quorum': { command: 'upgrade', vars: version(cluster, 1), ...left },
@@ -169,9 +172,10 @@ async function plansOfLostHosts(cluster: Cluster): Promise<void> {
     'replace removes a lost agent': {
       command: 'replace --pool agent --old agent-2 --replicas 1',
       servers: left.servers,
+      lost,
     },
-    'remove-node removes lost nodes': { command: 'remove-node server-3 agent-2' },
-    'remove-node risks no quorum': { command: 'remove-node server-2' },
+    'remove-node removes lost nodes': { command: 'remove-node server-3 agent-2', lost },
+    'remove-node risks no quorum': { command: 'remove-node server-2', lost },
   })
 }
 
