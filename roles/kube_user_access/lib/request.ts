@@ -66,27 +66,15 @@ export function optionProblems(options: UserOptions): string[] {
     options.all_namespaces === true &&
       namespace !== null &&
       `${typed('all_namespaces')} cannot be used with ${typed('namespace')}`,
-    options.all_namespaces === false &&
+    !options.all_namespaces &&
+      !options.revoke &&
       role !== null &&
       namespace === null &&
-      `${typed('all_namespaces')} needs ${optionText('namespace', 'NAME')}`,
+      `${typed('role')} needs ${optionText('namespace', 'NAME')}, or ${optionText('all_namespaces')}, which includes the Secrets of kube-system`,
     ...(options.revoke ? given('user_groups', 'lifetime', 'role') : []).map(
       (name) => `${typed('revoke')} cannot be used with ${typed(name)}`,
     ),
   ].filter((problem) => problem !== false)
-}
-
-/** Warns if a role applies cluster-wide without `all_namespaces`. For backward compatibility, this is not an error. */
-export function optionWarnings({
-  user,
-  role,
-  namespace,
-  all_namespaces: allNamespaces,
-}: UserOptions): string[] {
-  if (role === null || namespace !== null || allNamespaces) return []
-  return [
-    `${user} gets the role ${role} in ALL namespaces, kube-system included. To limit it, add ${optionText('namespace', 'NAME')}; if that is intended, add ${optionText('all_namespaces')}`,
-  ]
 }
 
 /** Builds the request. Returns null without a user; the playbook then writes the administrator's kubeconfig. */

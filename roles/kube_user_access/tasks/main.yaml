@@ -33,10 +33,6 @@
   debug: { msg: "<%= [...vars.tsplay_result ? [] : [`kubeconfig: ${k3s_person_file}`], ...k3sPersonReport(k3s_person, k3s_person_plan.access, k3s_person_certificate)] %>" }
   when: "!k3s_person.revoke"
 
-- name: Warn about a cluster-wide role
-  set_summary: { title: Warning, lines: <%= k3s_person_options.warnings %> }
-  when: k3s_person_options.warnings.length > 0
-
 - name: Check that no access remains
   assert:
     code: user-access

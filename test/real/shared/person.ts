@@ -64,7 +64,14 @@ export async function groups(cluster: Cluster): Promise<void> {
     'namespace=shoq',
   )
   const file = join(cluster.dir, 'bob.yaml')
-  await cluster.play('kubeconfig', 'user=bob', 'role=view', `kubeconfig=${relative('.', file)}`, '--check')
+  await cluster.play(
+    'kubeconfig',
+    'user=bob',
+    'role=view',
+    'all_namespaces=true',
+    `kubeconfig=${relative('.', file)}`,
+    '--check',
+  )
   assert.ok(!existsSync(file))
   assert.doesNotMatch(await cluster.kubectl('get csr,clusterrolebindings -o name'), /tsplay-user/)
 

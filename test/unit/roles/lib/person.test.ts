@@ -32,19 +32,14 @@ it.each([
   [{ role: 'edit', namespace: '' }, /not the name of a namespace/],
   [{ role: 'edit', namespace: 'shop', all_namespaces: true }, /cannot be used with -e namespace/],
   [{ role: 'edit', all_namespaces: false }, /needs -e namespace/],
+  [{ role: 'edit' }, /needs -e namespace=NAME, or -e all_namespaces=true/],
   [{ revoke: true, role: 'edit' }, /cannot be used with -e role/],
 ])('rejects %j', (options, message) => {
   expect(() => alice(options)).toThrow(message)
 })
 
-it.each([
-  [{ role: 'edit' }, [expect.stringContaining('edit in ALL namespaces')]],
-  [{ role: 'edit', all_namespaces: true }, []],
-  [{ role: 'edit', namespace: 'shop' }, []],
-])('warns about a cluster-wide role unless it is confirmed: %j', (options, warnings) => {
-  expect(module.run(module.args.parse({ user: 'alice', ...options }), {} as never)).toMatchObject({
-    fields: { warnings },
-  })
+it('binds a role in all namespaces on request', () => {
+  expect(alice({ role: 'edit', all_namespaces: true })).toMatchObject({ role: 'edit', namespace: null })
 })
 
 it('creates a signing request with a long subject that OpenSSL verifies', async () => {
@@ -64,7 +59,7 @@ it('reuses a certificate until the request, key or CA changes, or two thirds of 
   const { cert, key } = issue({ commonName: 'alice', days: 30, ca })
   const entry = credentialsOf(alice(), btoa(cert), key)
   const inDays = (days: number) => Date.now() + days * 86_400_000
-  expect(isCurrent(entry, alice({ role: 'view' }), ca.cert, inDays(19))).toBe(true)
+  expect(isCurrent(entry, alice({ role: 'view', namespace: 'a' }), ca.cert, inDays(19))).toBe(true)
   expect(isCurrent(entry, alice(), ca.cert, inDays(21))).toBe(false)
   expect(isCurrent(entry, alice(), other.cert, inDays(0))).toBe(false)
   expect(isCurrent(entry, alice({ user_groups: 'dev' }), ca.cert, inDays(0))).toBe(false)
@@ -83,7 +78,7 @@ const groupBinding = (name: string, namespace: string): ClusterObject => ({
   subjects: [{ kind: 'Group', name }],
 })
 const objects = [
-  bindingFor({ role: 'view' }),
+  bindingFor({ role: 'view', all_namespaces: true }),
   bindingFor({ role: 'edit', namespace: 'a' }),
   bindingFor({ role: 'edit', namespace: 'b' }),
   bindingFor({ user: 'bob', role: 'edit', namespace: 'a' }),
