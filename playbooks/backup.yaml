@@ -11,7 +11,7 @@
     - tsplay backup --keep-backups 30
   options:
     backup_dir: { from: parts/options.yaml }
-    keep: { type: int, flag: keep-backups, if_mistaken: 0, description: how many backups of this cluster to keep (7); 0 keeps all }
+    keep: { type: int, flag: keep-backups, if_mistaken: 0, description: how many backups of this cluster to keep (all) }
     with_tls: { type: bool, flag: no-tls, description: 'with k3s, omit the certificate files; the snapshot still has the CAs' }
     sqlite: { type: str, value: stop, choices: [stop, refuse], description: 'stop k3s while SQLite is copied, if the server lacks sqlite3 and Python' }
     defragment: { type: bool, description: 'first free the unused space of etcd, and clear its space alarm' }

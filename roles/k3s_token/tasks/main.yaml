@@ -1,6 +1,11 @@
 - name: Check that the run includes all servers
   kube_refuse: { problems: "<%= kubeAllServersProblems('a new token', k3s_servers, ansible_play_hosts_all, ansible_play_hosts) %>" }
 
+- name: Check that git does not track the token file
+  kube_check_untracked: { path: <%= kubeControllerPath(save_token) %> }
+  run_once: true
+  when: save_token !== null
+
 - import_role: { name: kube_survey, tasks_from: require-answer }
   vars: { kube_answer_needed: ', but the token can only be changed while a server runs' }
 

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process'
-import { writeFileSync } from 'node:fs'
-import { basename, dirname, join } from 'node:path'
+import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs'
+import { basename, dirname, join, resolve } from 'node:path'
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'tsplay/kit'
 
 /** Whether a file is tsplay's, by its path inside a directory of keys. */
@@ -17,11 +17,22 @@ export const layouts = {
 
 const ignoreAll = '# Written by tsplay: this directory holds keys of a cluster.\n*\n'
 
-/** Returns the exit status of git: 0 for yes, 1 for no, and another outside a work tree or without git. */
-const askGit = (cwd: string, ...words: string[]): number | null =>
-  spawnSync('git', words, { cwd, stdio: 'ignore', timeout: 10_000 }).status
+/** The exit status is 0 for yes, 1 for no, and another outside a work tree or without git. */
+const askGit = (cwd: string, ...words: string[]) =>
+  spawnSync('git', words, { cwd, encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'], timeout: 10_000 })
 
-const isTracked = (directory: string): boolean => askGit(directory, 'ls-files', '--error-unmatch', '.') === 0
+/** Returns the directory in which to ask git about a file or a directory, and its name there. */
+function placeOf(path: string): [directory: string, name: string] {
+  const real = realpathSync(path)
+  return statSync(real).isDirectory() ? [real, ''] : [dirname(real), basename(real)]
+}
+
+/** Whether git tracks the file, or a file in the directory. */
+export function isTracked(path: string): boolean {
+  if (!existsSync(path)) return false
+  const [directory, name] = placeOf(path)
+  return askGit(directory, 'ls-files', '--error-unmatch', '--', `:(literal)${name || '.'}`).status === 0
+}
 
 /** Returns the relative path of the first file that passes the test. */
 function findFile(directory: string, test: (path: string) => boolean, prefix = ''): string | undefined {
@@ -60,7 +71,24 @@ export function ignoreDirectory(directory: string, layout: Layout): void {
 export function isExposed(path: string): boolean {
   if (!existsSync(path)) return false
   const file = join(realpathSync(path), statSync(path).isDirectory() ? 'token' : '')
-  return askGit(dirname(file), 'check-ignore', '--quiet', file) === 1
+  return askGit(dirname(file), 'check-ignore', '--quiet', file).status === 1
+}
+
+/** Adds an exposed file or directory to `.git/info/exclude`, which changes nothing that the user commits. */
+export function exclude(path: string): void {
+  if (!isExposed(path)) return
+  const [directory, name] = placeOf(path)
+  const { stdout } = askGit(directory, 'rev-parse', '--git-path', 'info/exclude', '--show-prefix')
+  const [list = '', prefix = ''] = stdout.split('\n')
+  // The root of the work tree has no pattern of its own.
+  if (prefix + name === '') return
+  const line = `/${(prefix + name).replace(/[\\*?[ ]/g, '\\$&')}`
+  const file = resolve(directory, list)
+  unlessInaccessible(() => {
+    mkdirSync(dirname(file), { recursive: true })
+    if (existsSync(file) && readFileSync(file, 'utf8').split('\n').includes(line)) return
+    appendFileSync(file, `\n# Written by tsplay: keys of a cluster.\n${line}\n`)
+  })
 }
 
 const entriesIn = (directory: string): string[] =>
@@ -81,7 +109,8 @@ export function ignoreEarlier(directory: string, layout: Layout): string[] {
       statSync(part).isDirectory() ? findFile(directory, isKey, `${name}/`) : isKey(name) && name,
     )
     if (!key || !isExposed(join(directory, key))) return false
-    ignoreDirectory(part, layout)
+    if (statSync(part).isDirectory()) ignoreDirectory(part, layout)
+    if (isExposed(join(directory, key))) exclude(part)
     return isExposed(join(directory, key))
   })
 }
@@ -89,7 +118,7 @@ export function ignoreEarlier(directory: string, layout: Layout): string[] {
 export const exposureWarning = (path: string) => ({
   title: `Warning about ${path}`,
   lines: [
-    'It has keys of the cluster, and git does not ignore it. Add it to .gitignore.',
-    'If git already tracks it, also remove it with git rm -r --cached.',
+    'It has keys of the cluster, and git does not ignore it. Remove it with git rm -r --cached.',
+    'If git does not track it, add it to .gitignore.',
   ],
 })

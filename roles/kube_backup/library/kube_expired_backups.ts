@@ -29,7 +29,8 @@ export const kubeExpiredBackups = defineControl({
     const report = [
       `${directory}/${cluster.newest}`,
       'the backup contains the keys of the cluster. Keep it secret',
-      ...(foreign.length > 0
+      ...expired.map((name) => `deleted: ${directory}/${name}`),
+      ...(foreign.length > 0 && cluster.keep > 0
         ? [
             `never deleted, because they lack the CA of this cluster: ${foreign.length} of the backups in ${directory}`,
           ]

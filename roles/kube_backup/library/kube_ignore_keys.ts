@@ -1,14 +1,21 @@
 import { dirname } from 'node:path'
 import { defineControl, z } from 'tsplay'
 import { path } from 'tsplay/kit'
-import { copiesOf, exposureWarning, ignoreDirectory, isExposed, layouts } from '../lib/key-directories.js'
+import {
+  copiesOf,
+  exclude,
+  exposureWarning,
+  ignoreDirectory,
+  isExposed,
+  layouts,
+} from '../lib/key-directories.js'
 
 export const kubeIgnoreKeys = defineControl({
   name: 'kube_ignore_keys',
   doc: {
     summary: 'Keep keys on the controller out of git',
     description:
-      'Writes a `.gitignore` into a directory that has only untracked files of tsplay. Warns if git would still add the keys. Does nothing in check mode.',
+      'Writes a `.gitignore` into a directory that has only untracked files of tsplay, or else adds the path to `.git/info/exclude`. Warns if git would still add the keys. Does nothing in check mode.',
     examples: ['- kube_ignore_keys: { path: /srv/shop/backups/shop, layout: backups }'],
   },
   args: z.strictObject({
@@ -17,14 +24,17 @@ export const kubeIgnoreKeys = defineControl({
     layout: z
       .enum(['backups', 'kubeconfigs', 'snapshots', 'new'])
       .optional()
-      .describe('Its content, or `new` if this run has created it. Without this, the module only warns.'),
+      .describe('Its content, or `new` if this run has created it. Without this, only the path is ignored.'),
   }),
   run({ path, directory = dirname(path), layout }, { checkMode, setSummary }) {
     if (checkMode) return {}
     if (layout) ignoreDirectory(directory, layouts[layout])
     // In a directory with other files, only the subdirectory of the cluster is tsplay's.
     if (layout === 'backups' && isExposed(path)) ignoreDirectory(path, layouts[layout])
-    for (const each of [path, ...copiesOf(path)].filter(isExposed)) setSummary(exposureWarning(each))
+    for (const each of [path, ...copiesOf(path)]) {
+      exclude(each)
+      if (isExposed(each)) setSummary(exposureWarning(each))
+    }
     return {}
   },
 })

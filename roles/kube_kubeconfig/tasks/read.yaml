@@ -4,6 +4,9 @@
   become: false
   when: "!kube_prints_kubeconfig"
   block:
+    - name: Check that git does not track the kubeconfig
+      kube_check_untracked: { path: <%= k3s_kubeconfig_path %> }
+
     - name: Check whether the kubeconfig exists
       stat: { path: <%= k3s_kubeconfig_path %>, follow: true }
       register: k3s_kubeconfig_stat

@@ -1,5 +1,5 @@
 backup_dir: <%= inventory_dir %>/backups
-keep: 7
+keep: 0
 kubeadm_backup_schedule: null
 kubeadm_backup_retention: 7
 kubeadm_backup_host_dir: /var/backups/kubeadm

@@ -31,23 +31,33 @@ it('ignores backups, but not the files next to them', async () => {
   })
 })
 
-it('only warns if the directory has other or tracked files', async () => {
+it('excludes new backups next to other or tracked files', async () => {
   const mixed = [token, 'backups/shop/notes.md']
-  expect(await run(ofBackup, mixed)).toEqual({ staged: mixed, warns: true })
-  const two = [token, 'backups/shop/old/token']
-  expect(await run(ofBackup, two, { before: 'git add backups/shop/old' })).toEqual({
-    staged: two,
-    warns: true,
+  expect(await run(ofBackup, mixed, { before: 'git add backups/shop/notes.md' })).toEqual({
+    staged: ['backups/shop/notes.md'],
+    warns: false,
   })
 })
 
-it('warns of a key file unless git ignores it', async () => {
-  const task = 'kube_ignore_keys: { path: <%= playbook_dir %>/admin.yaml, layout: kubeconfigs }'
-  expect(await run(task, ['admin.yaml'])).toEqual({ staged: ['admin.yaml'], warns: true })
-  expect(await run(task, ['admin.yaml'], { before: 'echo admin.yaml >.gitignore' })).toEqual({
-    staged: [],
-    warns: false,
-  })
+it.each(['admin.yaml', 'a b/[x]*.yaml'])('excludes the key file %s, and no other', async (file) => {
+  const task = `kube_ignore_keys: { path: '<%= playbook_dir %>/${file}', layout: kubeconfigs }`
+  const others = ['other/admin.yaml', 'a b/x1.yaml']
+  expect(await run(task, [file, ...others])).toEqual({ staged: others, warns: false })
+})
+
+it('refuses a tracked file, also behind a link', async () => {
+  const dir = temporaryFolder({ 'keys/token': 'x', other: 'x' })
+  execSync('git init -q && git add keys && ln -s keys/token link', { cwd: dir })
+  const codeOf = async (file: string) => {
+    const task = `kube_check_untracked: { path: ${dir}/${file} }`
+    return (await play(`- { hosts: h1, gather_facts: false, tasks: [${task}] }\n`, { dir })).exitCode
+  }
+  expect([
+    await codeOf('keys/token'),
+    await codeOf('link'),
+    await codeOf('other'),
+    await codeOf('new'),
+  ]).toEqual([2, 2, 0, 0])
 })
 
 it('ignores the directories of earlier runs, except in check mode', async () => {
@@ -71,14 +81,14 @@ it('ignores earlier backups beside other files, and warns of tracked ones', asyn
     warns: true,
   })
   const files = ['kubeconfigs/ann@shop.yaml', 'kubeconfigs/README.md']
-  expect(await run(ofEarlierRuns, files)).toEqual({ staged: files, warns: true })
+  expect(await run(ofEarlierRuns, files)).toEqual({ staged: [files[1]], warns: false })
 })
 
-it('warns of the backup copy of an ignored kubeconfig', async () => {
+it('excludes the backup copy of an ignored kubeconfig', async () => {
   const task = 'kube_ignore_keys: { path: <%= playbook_dir %>/admin.yaml, layout: kubeconfigs }'
   const copy = 'admin.yaml.71.2026-03-01@04:00:00~'
   expect(await run(task, ['admin.yaml', copy], { before: 'echo admin.yaml >.gitignore' })).toEqual({
-    staged: [copy],
-    warns: true,
+    staged: [],
+    warns: false,
   })
 })
