@@ -30,6 +30,7 @@
 - import_playbook: parts/shared/skip.yaml
 
 - import_playbook: parts/<%= kube_distribution %>/upgrade.yaml
+  vars: { k3s_crosses_minor: true }
 
 - name: Compare the version with the inventory
   hosts: <%= kube_hosts %>

@@ -5,6 +5,8 @@ export interface Params {
   kube_refuses?: 'all' | 'servers' | 'none'
   /** Whether the run must include all servers. Default: true. */
   k3s_needs_all_servers?: boolean
+  /** Whether the run follows a channel of k3s to a new minor version. Default: false. */
+  k3s_crosses_minor?: boolean
   /** The nodes that kubeadm's parts prepare and create. Default: all, and the etcd hosts. */
   kubeadm_part_hosts?: readonly string[]
 }

@@ -1,5 +1,5 @@
 import { pure } from 'tsplay'
-import { oldestFirst } from 'tsplay/roles/kube_cluster/lib/releases.js'
+import { minorOf, oldestFirst } from 'tsplay/roles/kube_cluster/lib/releases.js'
 import type { Hosts, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { Spec } from 'tsplay/roles/kube_state/lib/spec.js'
 import { otherReleases, type State } from 'tsplay/roles/kube_state/lib/state.js'
@@ -28,3 +28,19 @@ export const k3sClusterRelease = pure(
     return oldestFirst(servers.map(({ to }) => to))[0] ?? null
   },
 )
+
+/**
+ * Returns the release for a cluster that is a minor version behind `stable` or `latest`: the newest of its own minor version.
+ * Returns null if the release of the channel applies.
+ */
+export const k3sHeldRelease = pure((state: State, input: Parameters<typeof k3sChannelRelease>[0]): Text => {
+  const installed = Object.values(state.hosts).flatMap(
+    (host) => (host?.role === 'server' && host.release) || [],
+  )
+  const newest = oldestFirst(installed).at(-1)
+  const offered = k3sChannelRelease(input)
+  if (!newest || !offered || /^v\d/.test(input.k3s_channel!) || minorOf(offered) <= minorOf(newest))
+    return null
+  const patch = k3sChannelRelease({ ...input, k3s_channel: `v1.${minorOf(newest)}` })
+  return oldestFirst([newest, patch ?? newest])[1]!
+})

@@ -21,6 +21,9 @@ import {
 import { clusterName } from './init-name.js'
 import type { CommandContext } from './options.js'
 
+/** The version of the examples. A channel would let any later run upgrade the cluster. */
+const defaultRelease = 'v1.37.1+k3s1'
+
 const initOptions = {
   from: {
     type: 'string',
@@ -34,7 +37,7 @@ const initOptions = {
     help: 'a server of a new cluster; 10.0.0.[11:13] means three',
   },
   agent: { type: 'string', multiple: true, value: 'HOST', help: 'an agent of a new cluster' },
-  'k3s-version': { type: 'string', value: 'VERSION', help: 'the version of k3s (the channel stable)' },
+  'k3s-version': { type: 'string', value: 'VERSION', help: `the version of k3s (${defaultRelease})` },
   'kubeadm-version': {
     type: 'string',
     value: 'VERSION',
@@ -175,9 +178,7 @@ async function releaseLines(
     throw usage(`a ${distribution} cluster takes its version from --${distribution}-version`)
   if (distribution === 'k3s')
     return [
-      k3sVersion === undefined
-        ? 'k3s_channel: stable'
-        : `k3s_version: ${JSON.stringify(k3sVersion.replace(/^v?(\d+\.\d+\.\d+)$/, 'v$1+k3s1'))}`,
+      `k3s_version: ${JSON.stringify((k3sVersion ?? defaultRelease).replace(/^v?(\d+\.\d+\.\d+)$/, 'v$1+k3s1'))}`,
     ]
   const release = (kubeadmVersion ?? (await askRelease().catch(() => ''))).trim()
   if (!/^v?1\.\d+\.\d+\S*$/.test(release))

@@ -66,7 +66,7 @@ k3s_runtime_wanted: <%= k3sRuntimeWanted({ k3s_node_config, k3s_args }) %>
 
 k3s_requested_release: <%= k3s_version %>
 # The target release, in order of precedence: k3s_version, the servers' release, the channel's release, the installed release.
-k3s_release: <%= k3s_version ?? vars.k3s_inherited_release ?? k3s_channel_release ?? vars.facts.k3s.installed ?? null %>
+k3s_release: <%= k3s_version ?? vars.k3s_inherited_release ?? vars.k3s_held_release ?? k3s_channel_release ?? vars.facts.k3s.installed ?? null %>
 
 k3s_host_files:
   - path: <%= k3s_config_dir %>/config.yaml.d/05-tsplay-host.yaml
