@@ -14,6 +14,7 @@
     cluster_force_drain: { from: parts/options.yaml }
     force: { type: bool, flag: force-changes, description: 'continue after a slow drain or with a weakened etcd; with kubeadm, also drop edits of the static pods' }
     discard_settings: { from: parts/options.yaml }
+    discard_snapshots: { from: parts/options.yaml }
     discard_volumes: { from: parts/options.yaml, description: accept the loss of the volumes on nodes that leave or were reinstalled }
     discard_data: { type: bool, description: 'also delete the namespaces, volumes, PVCs and CRDs that you removed from the inventory' }
     discard_sources: { type: list, description: 'delete these removed charts or manifests with their data and all objects of their CRDs' }
@@ -64,3 +65,6 @@
 
 - name: Show the result
   import_playbook: parts/shared/apply-result.yaml
+
+- name: Fail for the charts that are not installed
+  import_playbook: parts/shared/failures.yaml

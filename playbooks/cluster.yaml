@@ -8,6 +8,7 @@
   options:
     kubeconfig: { from: parts/options.yaml }
     discard_settings: { from: parts/options.yaml }
+    discard_snapshots: { from: parts/options.yaml }
     discard_volumes: { from: parts/options.yaml, description: let a reinstalled host replace a node that had volumes }
     discard_data: { type: bool, description: accept the loss of your objects with a disabled component of k3s }
     cluster_force_drain: { from: parts/options.yaml }
@@ -46,3 +47,6 @@
 
 - name: Scale CoreDNS
   import_playbook: parts/shared/dns.yaml
+
+- name: Fail for the charts that are not installed
+  import_playbook: parts/shared/failures.yaml

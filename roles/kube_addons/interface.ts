@@ -1,3 +1,5 @@
+import type { Problem } from 'tsplay/kit'
+
 export interface Params {
   /** The results of kube_manifest_file for the files that this run copies. Default: none. */
   k3s_manifest_files?: { results?: readonly { manifest?: object }[] }
@@ -6,4 +8,9 @@ export interface Params {
   k3s_addons_prunes?: boolean
   k3s_addons_speaker?: string
   k3s_addons_dir?: string
+}
+
+export interface Results {
+  /** The charts and Jobs for which the run fails at its end. */
+  kube_addon_failures: readonly (Problem | string)[]
 }

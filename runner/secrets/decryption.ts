@@ -34,6 +34,7 @@ function openVault(name: string, text: string, keyring: Keyring): Buffer {
 export function createDecryption(keyring: Keyring): Decryption {
   /** A plan and its run decrypt a text once, because sops may ask for a passphrase or a hardware key. */
   const opened = new Map<string, Buffer>()
+  const ofModules = new WeakSet<object>()
   return {
     open(name, text) {
       const content =
@@ -42,6 +43,10 @@ export function createDecryption(keyring: Keyring): Decryption {
       if (!isUtf8(content)) throw new Error(`${name}: the decrypted content is not UTF-8 text`)
       return new TextDecoder().decode(content)
     },
-    mask: (revealed) => keyring.reveal(revealed),
+    mask(revealed) {
+      ofModules.add(revealed)
+      keyring.reveal(revealed)
+    },
+    variables: () => keyring.revealed.flatMap((each) => (ofModules.has(each) ? [] : each.values)),
   }
 }

@@ -37,6 +37,10 @@ export const consentCodes: Catalogue = {
     'A server does not answer before a restore.',
     'Repair it, or turn it off and add `--lost`.',
   ],
+  'snapshot-loss': [
+    'A new cluster would prune snapshots in S3.',
+    'Restore them, use another folder, or add `--discard-snapshots`.',
+  ],
   'unsafe-reset': ['A reset would harm a cluster that remains.', 'Use `remove-node`, or add `--force`.'],
   'unstoppable-node': ['A leaving node is Ready but unreachable.', 'Restore SSH, or add `--force`.'],
   'volume-loss': ['Volumes would be lost.', 'Move them, or add `--discard-volumes`.'],

@@ -1,14 +1,6 @@
-import { commandText, type Problem, refusal, withCode } from 'tsplay/kit'
+import { amount, commandText, optionText, type Problem, refusal, withCode } from 'tsplay/kit'
 import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { StoredObject } from './answers.js'
-
-/** k3s keeps the newest objects whose names begin like its scheduled snapshots, whichever cluster has written them. */
-function prunable(settings: Settings, objects: readonly Pick<StoredObject, 'name'>[]): number {
-  if (settings['etcd-disable-snapshots'] === true || Number(settings['etcd-s3-retention'] ?? 5) < 1) return 0
-  return objects.filter(({ name }) =>
-    name.startsWith(String(settings['etcd-snapshot-name'] ?? 'etcd-snapshot')),
-  ).length
-}
 
 export interface NewCluster {
   /** The settings of its first server. */
@@ -18,21 +10,36 @@ export interface NewCluster {
   readonly problem: string | null
   /** Whether the inventory has the token. */
   readonly has_token: boolean
+  readonly discard_snapshots: boolean
+}
+
+/** Refuses a new cluster that may prune snapshots. k3s counts all objects with the name of its own, whichever cluster wrote them. */
+export function pruningProblems({ settings, objects, problem, discard_snapshots }: NewCluster): Problem[] {
+  const prunes =
+    settings['etcd-disable-snapshots'] !== true && Number(settings['etcd-s3-retention'] ?? 5) >= 1
+  const prefix = String(settings['etcd-snapshot-name'] ?? 'etcd-snapshot')
+  const count = objects?.filter(({ name }) => name.startsWith(prefix)).length
+  if (!prunes || discard_snapshots || count === 0) return []
+  const option = optionText('discard_snapshots')
+  const refused =
+    count === undefined
+      ? refusal(
+          `${problem}. The new cluster would prune any snapshots in its folder`,
+          'Correct the settings of S3',
+          `If the folder has no snapshots that you need, add ${option}`,
+        )
+      : refusal(
+          `the folder in S3 has ${amount(count, 'snapshot')} of another cluster, which the new one would prune`,
+          `To bring that cluster back, run ${commandText('restore', { snapshot: 'latest' })}`,
+          'Or give the new cluster a folder of its own, with etcd-s3-folder',
+          `If you do not need them, add ${option}`,
+        )
+  return [withCode('snapshot-loss', refused)].flat()
 }
 
 /** Returns the warnings for a new cluster that uploads its snapshots. */
-export function newClusterWarnings({ settings, objects, problem, has_token }: NewCluster): Problem[] {
-  const count = prunable(settings, objects ?? [])
-  const ownFolder = 'Give the new cluster a folder of its own, with etcd-s3-folder'
+export function newClusterWarnings({ has_token }: NewCluster): Problem[] {
   const warnings = [
-    count > 0 &&
-      refusal(
-        `the folder in S3 has ${count} ${count === 1 ? 'snapshot' : 'snapshots'} of another cluster, which the new one will prune`,
-        ownFolder,
-        `Or bring that cluster back: run ${commandText('restore', { snapshot: 'latest' })}`,
-      ),
-    problem !== null &&
-      refusal(`${problem}. The new cluster will prune any snapshots in its folder`, ownFolder),
     !has_token &&
       refusal(
         'a snapshot in S3 is useless without the token, which only the nodes will have',

@@ -1,11 +1,11 @@
-import { defineControl, z } from 'tsplay'
+import { defineControl, ModuleFailure, z } from 'tsplay'
 import { bool, text } from 'tsplay/kit'
-import { newClusterWarnings } from '../lib/warnings.js'
+import { newClusterWarnings, pruningProblems } from '../lib/warnings.js'
 
 export const k3sBucketWarnings = defineControl({
   name: 'k3s_bucket_warnings',
   doc: {
-    summary: 'Warn of the effects of a new cluster on the snapshots in S3',
+    summary: 'Check the effects of a new cluster on the snapshots in S3',
     examples: ['- k3s_bucket_warnings: { settings: {}, objects: [], problem: null, has_token: true }'],
   },
   args: z.strictObject({
@@ -16,7 +16,12 @@ export const k3sBucketWarnings = defineControl({
       .describe('From `k3s_bucket_list`.'),
     problem: text.nullable().describe('From `k3s_bucket_list`.'),
     has_token: bool.describe('Whether the inventory has the token.'),
+    discard_snapshots: bool.default(false).describe('Accept that it prunes those of another cluster.'),
   }),
   readOnly: true,
-  run: (cluster) => ({ warnings: newClusterWarnings(cluster) }),
+  run(cluster) {
+    const problems = pruningProblems(cluster)
+    if (problems.length > 0) throw new ModuleFailure(problems).concluding('No node was started')
+    return { warnings: newClusterWarnings(cluster) }
+  },
 })

@@ -1,11 +1,10 @@
 import { pure } from 'tsplay'
 import { combine, type Problem, wrongSetting } from 'tsplay/kit'
 import { kubeInventoryPath } from 'tsplay/roles/kube_cluster/functions/paths.js'
-import { hasChange } from 'tsplay/roles/kube_cluster/lib/releases.js'
+import { inBothPlaces } from '../lib/chart/traefik-keys.js'
 import { type ChartItem as Chart, withChartFiles } from '../lib/input/chart-files.js'
-import { parseValues } from '../lib/input/scalars.js'
+import { parseValues, valuesOf } from '../lib/input/scalars.js'
 import { valuesText } from '../lib/input/values-file.js'
-import { newerK3sAdvice, valuesSecretsSince } from '../lib/secrets/chart-secrets.js'
 
 /** Returns the items of `cluster_charts` with the content of their files, and the problems of the others. */
 export function kubeChartFiles(
@@ -34,19 +33,6 @@ function refuseSpec({ spec }: Chart): void {
   const other = Object.keys(spec ?? {}).find((key) => key !== 'bootstrap' && key !== 'plainHTTP')
   if (other !== undefined) throw new Error(`spec.${other} is for the Helm controller of k3s: remove it`)
 }
-
-/** Refuses encrypted values if this version of k3s could have them only in the HelmChart itself. */
-export const k3sSecretValuesProblems = pure((charts: readonly Chart[], release?: string | null): Problem[] =>
-  charts
-    .filter(({ values_layers }) => values_layers && release && !hasChange(release, valuesSecretsSince))
-    .map(({ name }) =>
-      wrongSetting(
-        { setting: 'cluster_charts', path: ['name', name] },
-        `chart ${name} has encrypted values, but k3s ${release} cannot read values from a Secret`,
-        newerK3sAdvice,
-      ),
-    ),
-)
 
 const loginOf = (username?: string, password?: string) =>
   // A password from a file or a vault may end with a line break.
@@ -82,10 +68,21 @@ export const k3sCharts = pure(({ cluster_charts: charts }: { cluster_charts: rea
   })),
 )
 
+function traefikText(given: unknown): string {
+  try {
+    const values = valuesOf('k3s_traefik_values', given)
+    const completed = inBothPlaces(values)
+    return valuesText(completed === values ? given : completed)
+  } catch {
+    // The check of the inventory reports invalid values.
+    return valuesText(given)
+  }
+}
+
 export const k3sTraefikValues = pure(({ k3s_traefik_values: values }: { k3s_traefik_values: unknown }) =>
   values === null
     ? []
-    : [helmObject('values of Traefik', 'HelmChartConfig', 'traefik', { valuesContent: valuesText(values) })],
+    : [helmObject('values of Traefik', 'HelmChartConfig', 'traefik', { valuesContent: traefikText(values) })],
 )
 
 /** Converts an item of `cluster_charts` to arguments for the Helm of a server. */

@@ -93,7 +93,8 @@ export const kubeObjects = defineModule({
     summary: 'Make the objects and charts of the cluster match the inventory',
     description:
       'Runs on a server. Returns the plan as `objects`, `notes`, `risks` and `inputs`. The caller must delete the manifests in `files` on ' +
-      'the servers, and then pass `record` to `k8s_manifest`. A failure after the first write sets `error` and `problems`.',
+      'the servers, and then pass `record` to `k8s_manifest`. A failure after the first write sets `error` and `problems`. ' +
+      'The caller must fail for `failures`, once it has changed the nodes.',
     examples: [
       "- kube_objects: { record: '', namespaces: { shop: { pod_security: restricted } } }\n  register: planned",
     ],
@@ -123,7 +124,7 @@ export const kubeObjects = defineModule({
     return {
       inputs,
       objects: plannedObjects(plan, forecast),
-      warnings: [...plan.warnings, ...plan.lasting],
+      warnings: [...plan.warnings, ...plan.lasting, ...plan.failures],
       planned: { forecast, plan },
     }
   },
@@ -156,7 +157,15 @@ export const kubeObjects = defineModule({
     const mayAddNetwork = writes.some(
       ({ object }) => object.kind === 'DaemonSet' || chartSpec(object).bootstrap,
     )
-    const execution = { host, client: clientOf(host, args), request, cluster, mayAddNetwork, warnings: [] }
+    const execution = {
+      host,
+      client: clientOf(host, args),
+      request,
+      cluster,
+      mayAddNetwork,
+      warnings: [],
+      failures: [],
+    }
     const { record, files } = await execute(execution, plan, forecast.record, requestOf(args)).catch(
       (error: unknown) => {
         throw error instanceof ModuleFailure
@@ -171,6 +180,7 @@ export const kubeObjects = defineModule({
     const rest = { ...record, files: record.files.filter((name) => !files.includes(name)) }
     return {
       notes: shownWarnings([...plan.lasting, ...execution.warnings]),
+      failures: [...plan.failures, ...execution.failures],
       files,
       ...(files.length > 0 && {
         record: { definition: recordObject(rest), state: isEmptyRecord(rest) ? 'absent' : 'present' },
@@ -185,6 +195,7 @@ export const kubeObjects = defineModule({
     notes: shownWarnings([...warnings, ...(planned?.plan.risks ?? [])]),
     risks: planned?.plan.risks ?? [],
     problems: [],
+    failures: planned?.plan.failures ?? [],
     files: [],
   }),
 })

@@ -69,6 +69,7 @@
         discard_data: <%= vars.discard_data ?? false %>
         discard_sources: <%= vars.discard_sources ?? [] %>
         rerun_jobs: <%= vars.rerun_jobs ?? [] %>
+        k3s_release: "<%= k3s_addons_charts.length > 0 ? vars.k3s_release ?? null : null %>"
         creates_cluster: <%= kubeCreatesCluster(vars.kube_plan) %>
         changes_nodes: <%= kubeChangesNodes(vars.kube_plan, vars.kube_departures) %>
         checkout: <%= k3s_addons_checkout.stdout_lines ?? [] %>
@@ -111,3 +112,14 @@
 
 - include_role: { name: kube_plan, tasks_from: update }
   when: k3s_addons.objects.length + k3s_addons.notes.length > 0
+
+- name: Fail for the charts and Jobs that have failed
+  when: "!ansible_check_mode && k3s_addons.failures.length > 0"
+  run_once: true
+  block:
+    - name: Remember the failures
+      set_fact: { kube_addon_failures: <%= k3s_addons.failures %> }
+
+    # Otherwise the last play of the playbook does this.
+    - import_tasks: failures.yaml
+      when: "!kubeChangesNodes(vars.kube_plan, vars.kube_departures)"

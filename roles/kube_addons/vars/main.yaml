@@ -39,4 +39,3 @@ k3s_addons_problems:
   - "<%= kubeAddonProblems({ k3s_addons_invalid_sources, k3s_traefik_values, k3s_disabled: k3s_addons_disabled, lacksController: k3s_addons_lacks_controller }) %>"
   - <%= kubeManifestProblems(k3s_addons_sources, k3s_addons_dir, vars.inventory_dir) %>
   - <%= k3s_addons_chart_files.problems %>
-  - "<%= k3s_addons_charts.length > 0 ? k3sSecretValuesProblems(k3s_addons_chart_files.charts, vars.k3s_release) : [] %>"

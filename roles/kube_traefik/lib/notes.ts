@@ -1,4 +1,11 @@
-import { ignoredKeys, majorOf, movedKeys, movedKeyText, shortVersion } from './moved-keys.js'
+import { type Problem, refusal } from 'tsplay/kit'
+import {
+  ignoredKeys,
+  majorOf,
+  movedKeys,
+  movedKeyText,
+  shortVersion,
+} from 'tsplay/roles/kube_addons/lib/chart/traefik-keys.js'
 
 export interface Traefik {
   /** The version of the installed chart. */
@@ -23,6 +30,18 @@ export function notesBefore(
     risks: keys.filter(({ risk }) => risk).map((key) => movedKeyText(key, version)),
   }
 }
+
+/** Refuses an upgrade that may lift a restriction. The new chart starts with the installed values, before a run can change them. */
+export const upgradeProblems = ({ version, values }: Traefik): Problem[] =>
+  movedKeys(values)
+    .filter(({ risk, advice, since }) => risk && !advice && version !== undefined && since > majorOf(version))
+    .map((key) =>
+      refusal(
+        movedKeyText(key, version),
+        { text: 'For k3s_traefik_values, tsplay sets both keys. Apply them first', command: 'addons' },
+        'In your own HelmChartConfig, set both keys, and apply that first',
+      ),
+    )
 
 /**
  * Returns what an upgrade or an installation has done.

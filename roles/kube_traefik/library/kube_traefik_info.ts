@@ -6,7 +6,7 @@ import { readReleases } from 'tsplay/roles/kube_addons/lib/state/releases.js'
 import { kubectl, kubectlLine } from 'tsplay/roles/kube_modules/lib/args.js'
 import { type Client, getObjects } from 'tsplay/roles/kube_modules/lib/client.js'
 import { poll } from 'tsplay/roles/kube_modules/lib/readiness.js'
-import { notesAfter, notesBefore, type Traefik } from '../lib/notes.js'
+import { notesAfter, notesBefore, type Traefik, upgradeProblems } from '../lib/notes.js'
 
 type Found = Traefik & { readonly wanted?: string | undefined; readonly hasFailed?: boolean }
 
@@ -42,7 +42,7 @@ export const kubeTraefikInfo = defineModule({
   doc: {
     summary: "Tell what a version of k3s does to Traefik's chart and values",
     description:
-      'Runs on a server. Returns the installed `version`, whether it `may_change`, the `warnings` and `risks` for a plan in `before`, and the `lines` and ' +
+      'Runs on a server. Returns the installed `version`, whether it `may_change`, the `problems` of an upgrade, the `warnings` and `risks` for a plan in `before`, and the `lines` and ' +
       '`warnings` for its result in `after`. Changes nothing.',
     examples: ['- kube_traefik_info: { upgrades: true }\n  register: traefik'],
   },
@@ -75,6 +75,7 @@ export const kubeTraefikInfo = defineModule({
       : unknown
     return {
       version: found.version ?? null,
+      problems: upgrades ? upgradeProblems(found) : [],
       may_change: upgrades || !answers,
       before: notesBefore(
         values === null ? found : { ...found, values: valuesIn(values), hasValues: true },

@@ -9,6 +9,11 @@
   when: kube_traefik_charts.length > 0 && (kube_traefik_upgrades || kube_traefik_values !== null)
   register: kube_traefik_before
 
+- name: Check that the upgrade keeps the restrictions of Traefik
+  fail: { code: wrong-setting, problems: <%= kube_traefik_before.problems %> }
+  run_once: true
+  when: kube_traefik_before.problems?.length > 0
+
 - name: Add the warnings about Traefik to the plan
   kube_plan_extras: <%= kube_traefik_before.before %>
   run_once: true

@@ -24,7 +24,7 @@ export interface Unlocked {
 
 /** The vault passwords of a run. It also notifies a listener of each decrypted value, so that it can be masked. */
 export class Keyring {
-  private readonly revealed: Revealed[] = []
+  readonly revealed: Revealed[] = []
   private listener: ((revealed: Revealed) => void) | undefined
   private readonly cache = new Map<string, Unlocked>()
 

@@ -52,6 +52,33 @@ afterAll(async () => {
   await freshHosts()
 })
 
+it.each([
+  ['has snapshots', 'lost', /1 snapshot of another cluster.*restore.*discard-snapshots/s],
+  ['cannot be listed', 'missing', /would prune any snapshots.*discard-snapshots/s],
+])('no cluster is created if its folder in S3 %s', async (_, bucket, message) => {
+  const object = '<Contents><Key>etcd-snapshot-old-1790000000</Key></Contents>'
+  writeFileSync(`${project}/lost`, `<ListBucketResult>${object}</ListBucketResult>`)
+  const s3 = {
+    endpoint: new URL(mirror.url).host,
+    insecure: true,
+    bucket,
+    'access-key': 'k',
+    'secret-key': 's',
+  }
+  const settings = {
+    token: 'token-of-the-inventory',
+    server_config_yaml: {
+      'cluster-init': true,
+      'etcd-s3': true,
+      ...Object.fromEntries(Object.entries(s3).map(([key, value]) => [`etcd-s3-${key}`, value])),
+    },
+  }
+  const { code, output } = await run('apply --yes --output plain', settings)
+  expect([code, output]).toEqual([2, expect.stringMatching(message)])
+  expect((await k3s.sh('server-1', 'test -e /usr/local/bin/k3s')).code).toBe(1)
+  await succeed('plan --discard-snapshots', settings)
+})
+
 describe('while the channel server is down', () => {
   const channel = {
     k3s_version: undefined,
@@ -74,10 +101,53 @@ describe('while the channel server is down', () => {
   })
 })
 
+it('only an upgrade follows the channel stable to a new minor version', async () => {
+  const next = String(release).replace(/\.(\d+)\./, (_, minor) => `.${Number(minor) + 1}.`)
+  writeFileSync(`${project}/channels.json`, JSON.stringify({ data: [{ id: 'stable', latest: next }] }))
+  const channel = {
+    k3s_version: undefined,
+    k3s_channel: 'stable',
+    k3s_channel_url: `${mirror.url}/channels.json`,
+  }
+  expect(await succeed('plan --fail-on-change', channel)).toContain(`has moved to ${next}`)
+  expect((await run('upgrade --check', channel)).output).toMatch(
+    new RegExp(`(?<!moved to )${next.split('+')[0]}`),
+  )
+})
+
+it('a run that skips a chart changes the nodes, and then fails', async () => {
+  writeFileSync(
+    `${project}/index.yaml`,
+    'apiVersion: v1\nentries: { web: [{ version: 1.0.0, urls: [web.tgz] }] }\n',
+  )
+  const cluster_charts = [{ name: 'web', repo: mirror.url, version: '9.9.9' }]
+  const result = await run('apply --yes', {
+    cluster_charts,
+    agent_config_yaml: { 'kubelet-arg': ['max-pods=99'] },
+  })
+  expect([result.code, failures(result)]).toEqual([2, expect.stringContaining('web cannot be installed')])
+  await succeed('plan --fail-on-change', { agent_config_yaml: { 'kubelet-arg': ['max-pods=99'] } })
+  await succeed('apply --yes')
+})
+
 it('tsplay backup copies the database of the running stand-in', async () => {
   expect(await succeed(`backup --backup-dir ${project}/backups`)).toContain(
     'Copy the database while k3s runs',
   )
+})
+
+it('tsplay backup deletes backups only with a number, and lists them', async () => {
+  const folder = `${project}/backups/tsplay-lab`
+  const names = () => readdirSync(folder).filter((name) => !name.startsWith('.'))
+  const [first] = names()
+  for (let day = 1; day < 10; day++)
+    cpSync(`${folder}/${first}`, `${folder}/2020-01-0${day}T030000Z`, { recursive: true })
+  await succeed(`backup --backup-dir ${project}/backups`)
+  expect(names()).toHaveLength(11)
+  expect(await succeed(`backup --backup-dir ${project}/backups --keep-backups 1`)).toContain(
+    `deleted: ${folder}/${first}`,
+  )
+  expect(names()).toHaveLength(1)
 })
 
 it('only a new node with a low limit gets more inotify instances', async () => {

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process'
-import { readdirSync, readFileSync } from 'node:fs'
+import { readdirSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect } from 'vitest'
 import { stringify } from 'yaml'
@@ -162,4 +162,19 @@ export async function migrateCiphertext(site: Site): Promise<void> {
   await expectNoPlainText(site)
 }
 
-export const encryptedCases = { encryptedFiles }
+/** A variable is in the values as a part of a text. */
+async function encryptedVariable(site: Site): Promise<void> {
+  useKeys(site)
+  site.write('group_vars/all.yaml', `shop_password: ${vaultValue('PLANTED-h')}`)
+  lockedChart(site, 'inline', [])
+  await site.apply(
+    charts({ name: 'inline', chart: './inline', values: { word: 'db:<%= shop_password %>' } }),
+    '--diff',
+  )
+  expect(await passwordOf(site, 'inline')).toBe('db:PLANTED-h')
+  await site.expectEmptyPlan()
+  await expectNoPlainText(site)
+  rmSync(join(site.place.dir, 'group_vars'), { recursive: true })
+}
+
+export const encryptedCases = { encryptedFiles, encryptedVariable }

@@ -87,7 +87,7 @@ async function slowChart(site: Site): Promise<void> {
     { annotations: { 'helm.sh/hook': 'pre-install' } },
   )
   const vars = { ...charts(site.chart('slow', [pod, map('slow')])), cluster_addons_wait_timeout: 15 }
-  expect(await site.apply(vars)).toContain('slow is not installed yet: Helm has not succeeded in 15 s')
+  expect(await site.fails(vars)).toContain('slow is not installed yet: Helm has not succeeded in 15 s')
   await expect.poll(() => site.uids('pod/slow'), patiently).toHaveLength(1)
   await site.kubectl('delete pod slow')
   await expect.poll(() => site.uids('cm/slow'), patiently).toHaveLength(1)

@@ -68,7 +68,7 @@ async function nodesDespiteFailure(site: Site): Promise<void> {
   const sized = (size: string) => charts(site.chart('failing', [claim('failing', size)]))
   await site.apply(sized('1Mi'))
   await site.fails(sized('2Mi'))
-  expect(await site.apply({ ...sized('2Mi'), ...podLimit(site, 99) })).toContain('failing has failed')
+  expect(await site.fails({ ...sized('2Mi'), ...podLimit(site, 99) })).toContain('failing has failed')
   await expect.poll(async () => (await site.get('node/server-1')).status.capacity.pods, patiently).toBe('99')
   await site.discard({})
 }

@@ -18,7 +18,7 @@ async function expiringJobs(site: Site): Promise<void> {
   await expectJobRuns(site, 'migrate', 2)
   const failing = expiringJob('migrate', '1', { completions: 1, activeDeadlineSeconds: 1 })
   const endless = expiringJob('endless', '1', { completions: 1 })
-  expect(await site.apply(manifests(failing))).toContain('Job default/migrate has failed')
+  expect(await site.fails(manifests(failing))).toContain('Job default/migrate has failed')
   await expectJobRuns(site, 'migrate', 3)
   expect(await site.apply({ ...manifests(failing, endless), cluster_addons_wait_timeout: 1 })).toMatch(
     /result of Job default\/endless is unknown.*rerun.jobs/,

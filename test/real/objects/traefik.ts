@@ -35,11 +35,9 @@ async function create(site: Site): Promise<void> {
 async function upgrade(site: Site): Promise<void> {
   site.request(vars(1, { redirections }))
   expect(await site.run(0, ['upgrade', '--yes'])).toMatch(
-    /may replace Traefik's chart.*Losses.*also set ports\.web\.http\.redirections.*chart [\d.]+ → [\d.]+ is a new major/,
+    /may replace Traefik's chart.*chart [\d.]+ → [\d.]+ is a new major/,
   )
-  expect(await site.run(0, ['status'])).toContain('move it to ports.web.http.redirections')
-  await site.apply(vars(1, { http: { redirections } }))
-  expect([await revisions(site), await redirects(site)]).toEqual([[2, 3], true])
+  expect([await revisions(site), await redirects(site)]).toEqual([[2, 2], true])
   expect(await site.run(0, ['status'])).not.toContain('redirections')
 }
 
@@ -51,9 +49,9 @@ async function removeValues(site: Site): Promise<void> {
 
 /** A cluster of the last release needs no restart, and no run of Helm. */
 async function earlierCluster(site: Site): Promise<void> {
-  await site.run(0, ['reset.yaml', '-e', 'confirm=yes'])
+  await site.run(0, ['reset.yaml', '-e', 'confirm=tsplay-lab'])
   site.request({
-    ...vars(0, { redirections }),
+    ...vars(0, { redirections, http: { redirections } }),
     ...charts(site.chart('carried', [hook('carried')], { version: undefined })),
   })
   await new Site({ ...site.place, program: buildIn(resolve(options.earlier)).program }).run(

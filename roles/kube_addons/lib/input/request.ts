@@ -62,6 +62,10 @@ export const requestArgs = z.strictObject({
     .default([])
     .describe('Removed charts and manifests to delete with their data, and with all objects of their CRDs.'),
   rerun_jobs: nameList.default([]).describe('Finished Jobs to run again, as `NAMESPACE/NAME`.'),
+  k3s_release: text
+    .nullable()
+    .default(null)
+    .describe('The version of k3s, which decides what a HelmChart can have.'),
   creates_cluster: bool.default(false).describe('Whether the run creates the cluster.'),
   changes_nodes: bool.default(false).describe('Whether the run also joins, restarts or removes a node.'),
   checkout: z

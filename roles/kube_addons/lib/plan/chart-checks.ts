@@ -13,6 +13,8 @@ export interface CheckedCharts {
   readonly blocking: ChartStep[]
   readonly warnings: Reason[]
   readonly lasting: Reason[]
+  /** The charts that are skipped because they fail. */
+  readonly failures: Problem[]
   readonly refusals: Problem[]
 }
 
@@ -70,6 +72,7 @@ export function checkCharts(
     blocking: [],
     warnings: uncheckedWarnings(steps),
     lasting: [],
+    failures: [],
     refusals: [],
   }
   const isRecorded = cluster.isAmong(record.entries.map(({ object }) => object))
@@ -79,7 +82,7 @@ export function checkCharts(
     result.warnings.push(...warnings)
   }
   const skip = (step: ChartStep, problem: Problem): void => {
-    result.lasting.push(problem)
+    result[step.state === 'pending' ? 'lasting' : 'failures'].push(problem)
     if (step.state === 'changed' || isRecorded(step.chart)) result.blocking.push(step)
   }
   const checkObstacle = (step: ChartStep, kind: string, cause: string): void => {

@@ -47,7 +47,12 @@ function writeProblems(chart: KubeObject, write: Write): Problem[] {
 
 /** Helm installs `crds/` once, and never upgrades it. Updates the CRDs of the charts that ask for it, and names the others. */
 export function planCrds({ request, cluster }: Situation, all: readonly ChartCrds[]) {
-  const result = { updates: [] as ChartCrds[], lasting: [] as Problem[], refusals: [] as Problem[] }
+  const result = {
+    updates: [] as ChartCrds[],
+    lasting: [] as Problem[],
+    failures: [] as Problem[],
+    refusals: [] as Problem[],
+  }
   const asks = cluster.indexOf(request.crdCharts)
   for (const { chart, preview, writes: tried } of all) {
     const label = cluster.labelOf(chart)
@@ -69,7 +74,9 @@ export function planCrds({ request, cluster }: Situation, all: readonly ChartCrd
       result.refusals.push(...writes.flatMap((write) => writeProblems(chart, write)))
     } else if (cluster.releaseOf(chart))
       // Without `has_helm`, the run installs Helm first.
-      result[preview.obstacle || !request.has_helm || request.changes_nodes ? 'lasting' : 'refusals'].push(
+      result[
+        preview.obstacle || !request.has_helm ? 'lasting' : request.changes_nodes ? 'failures' : 'refusals'
+      ].push(
         chartProblem(
           chart,
           `the CRDs of ${label} cannot be updated: ${preview.obstacle?.cause ?? preview.unchecked}`,

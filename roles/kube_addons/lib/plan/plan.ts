@@ -57,6 +57,8 @@ export interface Plan {
   /** Warnings about the steps, and those that still hold after them. */
   readonly warnings: readonly Reason[]
   readonly lasting: readonly Reason[]
+  /** What the run leaves undone, so that it can change the nodes. It fails for these at its end. */
+  readonly failures: readonly Problem[]
   readonly risks: readonly string[]
   readonly refusals: readonly Problem[]
 }
@@ -161,7 +163,6 @@ export function planOf(forecast: Forecast): Plan {
   const detached = detachedCharts(forecast, entries, removals)
   const waits = planWaits(forecast, entries)
   const lasting = [
-    ...waitWarnings(forecast, waits),
     ...checked.lasting,
     ...crds.lasting,
     ...assumedRuns(forecast),
@@ -197,6 +198,7 @@ export function planOf(forecast: Forecast): Plan {
         ),
     warnings,
     lasting,
+    failures: [...waitWarnings(forecast, waits), ...checked.failures, ...crds.failures],
     crds: crds.updates,
     risks: [
       ...(deleted.length > 0 ? removals.risks : []),

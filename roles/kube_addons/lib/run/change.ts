@@ -8,6 +8,7 @@ import { someOf } from '../plan/names.js'
 import type { Plan } from '../plan/plan.js'
 import { droppedIn } from '../plan/progress.js'
 import type { Write } from '../state/dry-run.js'
+import { noNode } from '../state/jobs.js'
 import type { StoredRecord } from '../state/record.js'
 import { installCharts, uninstallCharts } from './charts.js'
 import { interrupted, type Outcome } from './controller.js'
@@ -23,15 +24,19 @@ export interface Progress {
   hasCrds?: boolean
 }
 
-/** Returns the errors of the charts, and adds the warnings. */
-function chartErrors({ cluster, warnings }: Execution, outcomes: Progress['outcomes']): Problem[] {
+/** Returns the errors of the charts that stop the run, and adds the other problems. */
+function chartErrors({ cluster, warnings, failures }: Execution, outcomes: Progress['outcomes']): Problem[] {
   return [...outcomes].flatMap(([step, outcome]) => {
     if (outcome.state === 'installed') return []
     const [label, { state, cause }] = [cluster.labelOf(step.chart), outcome]
     if (state === 'left') return refusal(`${label} was not started: ${cause}`)
     if (state === 'failed' && !step.isOptional)
       return chartProblem(step.chart, `${label} has failed: ${cause}`, helmRemedy(step, cause, cluster))
-    warnings.push(`${label} is not installed yet: ${cause}`)
+    // Nobody has asked for what k3s installs by itself, and a cluster may get its first worker later.
+    const isExpected =
+      step.state === 'policy' || (step.state === 'starting' && step.isOptional) || cause === noNode
+    if (isExpected) warnings.push(`${label} is not installed yet: ${cause}`)
+    else failures.push(chartProblem(step.chart, `${label} is not installed yet: ${cause}`))
     return []
   })
 }

@@ -50,7 +50,7 @@ async function executeSteps(
     interim = await save(execution, interim, withJobs())
     await jobs.wait(!failure && (await canRunPods(execution)) ? request.wait_timeout : 0)
     interim = await save(execution, interim, withJobs())
-    warnings.push(...jobs.problems())
+    execution[jobs.hasFailure ? 'failures' : 'warnings'].push(...jobs.problems())
   }
 
   const situation = await readSituation(client, request, interim)
@@ -92,6 +92,7 @@ async function executeSteps(
     )
     const problems = [
       ...(failure ? (failure.problems ?? [failure.message]) : []),
+      ...execution.failures,
       ...warnings,
       ...(left ? [`not deleted: ${left}`] : []),
     ]

@@ -26,6 +26,8 @@ export interface Execution {
   /** Whether the run applies something that may be the pod network. */
   readonly mayAddNetwork: boolean
   readonly warnings: Reason[]
+  /** The problems for which the run fails at its end. */
+  readonly failures: Reason[]
 }
 
 /** The failure of a wait for objects or releases that are still there. */

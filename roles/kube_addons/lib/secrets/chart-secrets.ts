@@ -1,5 +1,7 @@
+import { type Problem, wrongSetting } from 'tsplay/kit'
+import { hasChange } from 'tsplay/roles/kube_cluster/lib/releases.js'
 import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
-import type { Login } from '../input/source.js'
+import type { Login, Source } from '../input/source.js'
 import { chartSpec, isHelmChart, reference } from '../kinds.js'
 
 /*
@@ -101,3 +103,15 @@ export function withInlineValues(
 export const valuesSecretsSince = ['v1.30.12+k3s1', 'v1.31.8+k3s1', 'v1.32.4+k3s1']
 
 export const newerK3sAdvice = `Upgrade k3s first, to at least one of ${valuesSecretsSince.join(', ')}`
+
+/** Refuses encrypted values if this version of k3s could have them only in the HelmChart itself. */
+export const valuesSecretProblems = (sources: readonly Source[], release: string | null): Problem[] =>
+  sources.flatMap(({ chart_secrets, objects: [chart] }) =>
+    chart_secrets && release && !hasChange(release, valuesSecretsSince)
+      ? wrongSetting(
+          { setting: 'cluster_charts', path: ['name', chart!.metadata.name] },
+          `chart ${chart!.metadata.name} has encrypted values, but k3s ${release} cannot read values from a Secret`,
+          newerK3sAdvice,
+        )
+      : [],
+  )

@@ -45,13 +45,13 @@ function failuresOf(pod: KubeObject): number {
   return restartCount + (state?.terminated?.exitCode || state?.waiting?.reason === 'CrashLoopBackOff' ? 1 : 0)
 }
 
+export const noNode = 'no node can run its pod'
+
 function obstacleOf(pod: KubeObject): string | undefined {
   const container = containerOf(pod)
   if (/ImagePull/.test(container?.state.waiting?.reason ?? ''))
     return `the image ${container!.image} cannot be pulled`
-  return statusOf(pod).conditions?.some(({ reason }) => reason === 'Unschedulable')
-    ? 'no node can run its pod'
-    : undefined
+  return statusOf(pod).conditions?.some(({ reason }) => reason === 'Unschedulable') ? noNode : undefined
 }
 
 export function jobFrom(object: KubeObject, all: readonly KubeObject[]): ChartJob {

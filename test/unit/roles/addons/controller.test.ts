@@ -34,6 +34,7 @@ function apply(model: HelmController, values?: HelmController['values'], wait_ti
       cluster: new Cluster(),
       mayAddNetwork: false,
       warnings: [],
+      failures: [],
     },
     { chart, state: values ? 'changed' : 'failed', writes: values ? [writeOf(chart, undefined)] : [] },
   )

@@ -1,14 +1,11 @@
 import { expect, it } from 'vitest'
-import {
-  k3sCharts,
-  k3sSecretValuesProblems,
-  kubeChartFiles,
-} from '../../../../roles/kube_addons/functions/charts.js'
+import { k3sCharts, kubeChartFiles } from '../../../../roles/kube_addons/functions/charts.js'
 import { k3sManifests } from '../../../../roles/kube_addons/functions/manifests.js'
 import { requestArgs, requestOf } from '../../../../roles/kube_addons/lib/input/request.js'
 import { planCharts } from '../../../../roles/kube_addons/lib/plan/charts.js'
 import { planOf } from '../../../../roles/kube_addons/lib/plan/plan.js'
 import { plannedObjects } from '../../../../roles/kube_addons/lib/plan/text.js'
+import { valuesSecretProblems } from '../../../../roles/kube_addons/lib/secrets/chart-secrets.js'
 import { decryptRequest } from '../../../../roles/kube_addons/lib/secrets/decrypt.js'
 import { writeOf } from '../../../../roles/kube_addons/lib/state/dry-run.js'
 import { kubeManifestFile } from '../../../../roles/kube_addons/library/kube_manifest_file.js'
@@ -114,7 +111,6 @@ it.each([
   ['v1.31.8+k3s1', 0],
   ['v1.33.0+k3s1', 0],
 ])('refuses encrypted values only if k3s %s cannot read a Secret', (release, count) => {
-  expect(
-    k3sSecretValuesProblems([...chartsWith(vaulted('a: 1')), ...chartsWith('a: 1')], release),
-  ).toHaveLength(count)
+  const charts = k3sCharts({ cluster_charts: [...chartsWith(vaulted('a: 1')), ...chartsWith('a: 1')] })
+  expect(valuesSecretProblems(decrypt(charts).request.sources, release)).toHaveLength(count)
 })

@@ -1,7 +1,12 @@
 import { expect, it } from 'vitest'
+import { parse, stringify } from 'yaml'
 import { parseManifest } from '../../../../roles/kube_addons/lib/input/manifest.js'
-import { kubeChartConfigs, kubeFirstConfigs } from '../../../../roles/kube_traefik/functions/configs.js'
-import { notesAfter, notesBefore } from '../../../../roles/kube_traefik/lib/notes.js'
+import {
+  kubeChartConfigs,
+  kubeFirstConfigs,
+  kubeTraefikValuesText,
+} from '../../../../roles/kube_traefik/functions/configs.js'
+import { notesAfter, notesBefore, upgradeProblems } from '../../../../roles/kube_traefik/lib/notes.js'
 
 const values = {
   ports: {
@@ -69,3 +74,18 @@ it.each([
   const text = kubeFirstConfigs(['traefik-crd', 'traefik'], release, kubeChartConfigs(given, null, '.'), [])
   expect(parseManifest('', text).map(({ spec }) => spec)).toEqual(specs)
 })
+
+it.each([values, stringify(values)])(
+  'refuses an upgrade until the moved keys are in both places: %#',
+  (given) => {
+    expect(places(upgradeProblems(traefik('37.1.1')).map(({ cause }) => cause))).toEqual([redirect, ranges])
+    const applied = parse(kubeTraefikValuesText(kubeChartConfigs(given, null, '.'))!)
+    expect(applied).toMatchObject({
+      ...values,
+      service: { ...values.service, spec: { loadBalancerSourceRanges: ['10.0.0.0/8'] } },
+      accessLog: { enabled: true },
+    })
+    expect(notesBefore({ ...traefik('41.0.0'), values: applied }, false).warnings).toEqual([])
+    expect(upgradeProblems({ ...traefik('37.1.1'), values: applied })).toEqual([])
+  },
+)

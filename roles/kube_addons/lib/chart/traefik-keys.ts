@@ -1,3 +1,5 @@
+import { mergeValues, type Values } from './values.js'
+
 /** A value that Traefik's chart reads in another place from some major version on. k3s removes the chart's schema, so Helm does not object. */
 export interface MovedKey {
   readonly from: string
@@ -116,6 +118,15 @@ export function movedKeys(values: unknown): MovedKey[] {
       JSON.stringify(valueAt(values, key.from)) !== harmless[key.from] &&
       isOutdated(key),
   )
+}
+
+/** Returns the values with each moved key in both places, so that they suit the chart of any k3s. Keys with `advice` cannot be. */
+export function inBothPlaces(values: Values): Values {
+  const at = (path: string, value: unknown): Values =>
+    path.split('.').reduceRight((inner, key) => ({ [key]: inner }), value) as Values
+  return movedKeys(values)
+    .filter(({ advice }) => advice === undefined)
+    .reduce((all, { from, to }) => mergeValues(all, at(to, valueAt(values, from))), values)
 }
 
 export const majorOf = (version: string): number => Number.parseInt(version.replace(/^v/, ''), 10)
