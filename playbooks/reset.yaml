@@ -20,7 +20,6 @@
   become: true
   gather_facts: false
   any_errors_fatal: true
-  # These play variables hide those of an inventory, so that only the command line can force a reset.
   vars: { kube_configures: false, k3s_reset_force: <%= vars.force ?? false %>, kube_reset_force: <%= k3s_reset_force %> }
   # kube_reset refuses a harmful reset here, before the question.
   roles: [kube_ownership, kube_reset]
@@ -45,11 +44,10 @@
       when: vars.confirm === undefined && !ansible_check_mode
   roles: [kube_distribution]
   tasks:
-    # `yes` is accepted for any cluster, because existing scripts pass it.
     - name: Check the name of the cluster
       assert:
         code: not-confirmed
-        that: "['yes', true, cluster_context].includes(vars.confirm) || vars.typed_name === cluster_context"
+        that: (vars.confirm ?? vars.typed_name) === cluster_context
         fail_msg: the answer is not the name of the cluster. Nothing was changed. Its name is <%= cluster_context %>
       run_once: true
       when: vars.confirm !== undefined || !ansible_check_mode

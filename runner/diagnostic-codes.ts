@@ -32,7 +32,7 @@ export const diagnosticCodes = {
   },
   'duplicate-key': {
     meaning:
-      'An inventory or a file of variables has a key twice in the same mapping. The last value is used, as in Ansible.',
+      'An inventory or a file of variables has a key twice in the same mapping. The last value is used, as in Ansible. A command that configures a cluster refuses that.',
     solution: 'Remove one of the two. The hint names the place of the first.',
     files: { 'inventory.yaml': 'all:\n  hosts:\n    web: { port: 80, port: 81 }\n' },
     prints: 'inventory.yaml:3:22: warning: the key "port" occurs twice in this mapping [duplicate-key]',
@@ -139,8 +139,9 @@ export const diagnosticCodes = {
   },
   'unused-variable': {
     meaning:
-      'A variable of the inventory or of `-e` has no effect: nothing uses it, and its name is almost that of an option of the playbook or of a role. In `-e` of a playbook that declares its options, as the shipped ones do, this is an error.',
-    solution: 'Correct the name. [Variables](variables.md) lists those of all roles.',
+      'A variable of the inventory or of `-e` has no effect: nothing uses it, and its name is almost that of an option of the playbook or of a role. In `-e` of a playbook that declares its options, as the shipped ones do, this is an error. So it is in a command that configures a cluster.',
+    solution:
+      'Correct the name. [Variables](variables.md) lists those of all roles. If the variable is your own, list it in `tsplay_own_names`.',
     files: {
       'inventory.yaml': 'all:\n  hosts: { web: }\n  vars: { k3s_versoin: v1.37.1+k3s1 }\n',
       'site.yaml': '- hosts: all\n  roles: [k3s_binary]\n',
@@ -150,7 +151,7 @@ export const diagnosticCodes = {
   'no-effect': {
     meaning:
       'A line of the inventory does not do what it seems to do. [Checks of the inventory](settings-reference.md#checks-of-the-inventory) lists the cases.',
-    solution: 'Follow the hint, or delete the line.',
+    solution: 'Follow the hint, or delete the line. If the name is your own, list it in `tsplay_own_names`.',
     files: {
       'inventory.yaml': 'server:\n  hosts: { web: }\n  vars: { node_labels: { disk: ssd } }\n',
       'site.yaml':
@@ -161,16 +162,15 @@ export const diagnosticCodes = {
   },
   consent: {
     meaning:
-      'The inventory sets `force`, `prune_nodes` or a `discard_` option. It then applies to every run, also to losses that nobody intended.',
+      'The inventory sets an option that accepts a risk, such as `confirm`, `force`, `prune_nodes` or `discard_data`. It would apply to every run, also to losses that nobody intended. Commands that cannot use it only warn.',
     solution: 'Delete the line, and add the option to the one command that needs it.',
     files: {
       'inventory.yaml': 'server:\n  hosts: { web: }\n  vars: { discard_data: true }\n',
-      'site.yaml':
-        '- description: Prepares the nodes.\n  checks: [kubeInventoryFindings]\n- hosts: server\n  roles: [kube_distribution]\n',
+      'site.yaml': '- hosts: server\n  roles: [kube_distribution]\n',
     },
     options: '--syntax-check',
     prints:
-      "inventory.yaml:3:11: warning: 'discard_data' in the inventory lets every run delete data [consent]",
+      "inventory.yaml:3:11: error: 'discard_data' in the inventory would let every run delete data [consent]",
   },
   inventory: {
     meaning: 'An inventory has an entry that cannot be read, or that has no effect.',

@@ -18,6 +18,8 @@ export const playbookVariables = {
   confirmation: 'tsplay_confirmation',
   /** The remedies for a host that does not answer. */
   noAnswer: 'tsplay_no_answer',
+  /** In an inventory: the variables and groups that are not meant for tsplay. */
+  ownNames: 'tsplay_own_names',
   /** The phase of a play, which ticks a step of the outline. */
   phase: 'tsplay_phase',
   /** The secret for the digests of a saved plan. */

@@ -24,8 +24,14 @@ export interface RunOutline {
   readonly roles: ReadonlySet<string>
   /** Whether the user's own tasks add hosts or groups. */
   readonly changesInventory: boolean
-  /** Whether one of them has `configures: true`. */
+  /** Whether one of them has `configures: true`. Findings with the code `no-effect` are then errors. */
   readonly configures: boolean
+  /** Whether one of them has a `plan`. */
+  readonly asks: boolean
+  /** The options that they declare. */
+  readonly options: ReadonlySet<string>
+  /** The items of `tsplay_own_names`. They get no finding with the code `no-effect`. */
+  readonly ownNames: ReadonlySet<unknown>
   /** Whether the user has written one of the plays. */
   readonly hasOwnPlays: boolean
   /** Returns the variables that the user's own playbooks and roles define, each with a place. */

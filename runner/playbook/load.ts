@@ -16,6 +16,7 @@ import { checkRoleCopy } from './check/copies.js'
 import { checkPlan } from './check/index.js'
 import { inventoryLayers } from './check/inventory.js'
 import { runChecks } from './check/role-checks.js'
+import { strictly } from './check/strict.js'
 import { checkVarsOfFirstPlaybook, checkVarsOfProject } from './check/unread-vars.js'
 import { dialectOf } from './dialect.js'
 import type { Plan, PlayDefaults } from './plays.js'
@@ -250,6 +251,7 @@ function loadWithLibrary(options: LoadOptions, library: Library, root?: string):
     inventory: withVarsOfPlays(inventory, plays, files),
     playbooks: options.playbooks,
     library,
+    configures: reader.headers.some(({ configures }) => configures),
   }
   options.onRead?.(plan)
   const hasInventory = options.inventories.length > 0
@@ -264,11 +266,12 @@ function loadWithLibrary(options: LoadOptions, library: Library, root?: string):
   const layers = [...inventoryLayers(inventory), ...plays.flatMap((play) => play.layers)]
   checkVariableTags(sources, layers, report)
   stopCaching()
-  const errors = found.filter((diagnostic) => diagnostic.severity !== 'warning')
+  const diagnostics = plan.configures ? found.map((one) => strictly(one, inventoryProblems.has(one))) : found
+  const errors = diagnostics.filter((diagnostic) => diagnostic.severity !== 'warning')
   // A pattern that matches no host has a dedicated exit code.
   const onlyPatternErrors = errors.every((diagnostic) => diagnostic.code === 'pattern')
   if (errors.length > 0)
-    throw new InputError(found, onlyPatternErrors ? exitCodes.noHosts : exitCodes.badInput)
+    throw new InputError(diagnostics, onlyPatternErrors ? exitCodes.noHosts : exitCodes.badInput)
   const allKeepFloats = sources.every((file) => dialectOf(file && { file }).keepsFloats)
   const isHarmless = (one: Diagnostic) =>
     isWholeFloat(one) && (dialectOf(one.span).keepsFloats || (allKeepFloats && inventoryProblems.has(one)))

@@ -343,6 +343,8 @@ export interface Plan {
   readonly inventory: LoadedInventory
   readonly playbooks: readonly string[]
   readonly library: Library
+  /** Whether a playbook has `configures: true`. */
+  readonly configures: boolean
 }
 
 /** In a list of secret variables, `NAME.*` means the secrets in the value, such as the password of a URL. */

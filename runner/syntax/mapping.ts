@@ -2,9 +2,12 @@ import type { Report } from '../errors.js'
 import { formatPosition, isVariableFile } from '../source.js'
 import type { MappingEntry, Node } from './node.js'
 
+const textOf = ({ span }: Node): string => span.file.text.slice(span.start, span.end).trim()
+
 /**
  * Deduplicates the entries of a mapping and reports each duplicate key. In an inventory, a variable file or a Jinja file, a
  * duplicate is only a warning and the last value wins, as in Ansible. So is a repetition of the same scalar in a file that may be Ansible's.
+ * A variable that is repeated with the same text loses nothing, and is not reported.
  */
 export function dedupeEntries(entries: readonly MappingEntry[], report: Report): readonly MappingEntry[] {
   const seen = new Map<string, MappingEntry>()
@@ -12,7 +15,7 @@ export function dedupeEntries(entries: readonly MappingEntry[], report: Report):
     const { key, keySpan } = entry
     const first = seen.get(key)
     seen.set(key, entry)
-    if (first) {
+    if (first && !(isVariableFile(keySpan.file) && textOf(first.value) === textOf(entry.value))) {
       const isRepetition =
         first.value.kind === 'scalar' &&
         entry.value.kind === 'scalar' &&

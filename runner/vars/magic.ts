@@ -27,6 +27,7 @@ export const magicVariables = {
   ansible_loop_var: 'in a loop: the name of the loop variable',
   ansible_index_var: 'in a loop with index_var: the name of the index variable',
   tsplay_version: 'the version of tsplay',
+  tsplay_configures: 'true if a playbook of the run has configures: true',
   ansible_check_mode: 'true in check mode',
   ansible_diff_mode: 'true in diff mode',
   ansible_forks: 'the number of hosts that run at the same time',

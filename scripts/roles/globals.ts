@@ -13,7 +13,7 @@ const engineVariables: Readonly<Record<string, string>> = {
     'inventory_hostname inventory_dir playbook_dir role_path tsplay_version ansible_limit ansible_host ansible_user ansible_connection',
   'string[]':
     'group_names ansible_search_path ansible_play_hosts ansible_play_hosts_all ansible_play_batch ansible_inventory_sources ansible_run_tags ansible_skip_tags',
-  boolean: 'ansible_check_mode ansible_diff_mode ansible_become',
+  boolean: 'ansible_check_mode ansible_diff_mode ansible_become tsplay_configures',
   number: 'ansible_forks ansible_verbosity ansible_port',
   [`${groupNames}.NamedGroups`]: 'groups',
   '{ name: string }': 'ansible_failed_task',

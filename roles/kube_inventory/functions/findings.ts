@@ -36,9 +36,11 @@ export const kubeInventoryFindings: Check = (input) => {
     ...ingressFindings(cluster),
     ...backupFindings(cluster),
     ...clientUrlFindings(cluster),
-    ...consentFindings(cluster),
   ]
 }
 
 /** The role kube_cluster lists this check, so it also protects the user's own playbooks. */
-export const kubeSharedSettings: Check = (input) => sharedFindings(clusterOf(input))
+export const kubeSafetyFindings: Check = (input) => {
+  const cluster = clusterOf(input)
+  return [...sharedFindings(cluster), ...consentFindings(cluster)]
+}

@@ -1,10 +1,10 @@
 import type { Finding, Setting } from 'tsplay'
-import { type ArgumentOption, bool, didYouMean, parseYamlStream } from 'tsplay/kit'
-import { type Cluster, noEffect, refusal, type Variable } from './cluster.js'
+import { didYouMean, parseYamlStream } from 'tsplay/kit'
+import { type Cluster, refusal, type Variable } from './cluster.js'
 import { isInEffect } from './places.js'
 
 type Node = NonNullable<Setting['syntax']>
-type Mistake = Pick<Finding, 'message' | 'hint' | 'span'> & { readonly isTolerated?: boolean }
+type Mistake = Pick<Finding, 'message' | 'hint' | 'span'>
 
 /** The names that Helm, its module and the HelmChart of k3s have for our keys. */
 const synonyms: Readonly<Record<string, string>> = {
@@ -77,42 +77,26 @@ function valuesMistakes(subject: string, given: unknown, node: Node | undefined)
   }
 }
 
-/** The texts that these keys take. */
-const textForms: Readonly<Record<string, RegExp>> = {
-  repo: /:\/\//,
-  version: /^[\s~^<>=v]*[\d*]/,
-  namespace: /^[a-z\d-]+$/,
-  values: /:\s/,
-  values_files: /[./]/,
-}
-
-/** Whether a value could be meant for a key. If not, its own key is the user's, such as `stage: prod`, and no typo. */
-function fits(value: unknown, key: string, { type, choices }: ArgumentOption): boolean {
-  if (value === undefined) return !choices
-  if (choices) return choices.includes(value as string)
-  if (type === 'bool') return bool.safeParse(value).success
-  if (Array.isArray(value)) return type === 'list'
-  if (typeof value === 'object') return value !== null && (type === 'dict' || type === 'raw')
-  return type !== 'dict' && typeof value !== 'boolean' && (textForms[key]?.test(String(value)) ?? true)
-}
-
 function chartMistakes(
   chart: Readonly<Record<string, unknown>>,
   node: Node | undefined,
-  options: Readonly<Record<string, ArgumentOption>>,
+  keys: readonly string[],
+  ownNames: ReadonlySet<unknown>,
 ): Mistake[] {
-  const keys = Object.keys(options)
   const subject = typeof chart.name === 'string' ? `the chart ${chart.name}` : 'a chart'
   const unknown = Object.keys(chart)
-    .filter((key) => !keys.includes(key))
+    .filter((key) => !keys.includes(key) && !ownNames.has(key))
     .map((key): Mistake => {
-      const typo = didYouMean(key, keys)
-      const [guess, span] = [Object.hasOwn(synonyms, key) ? synonyms[key] : typo, entryOf(node, key)?.keySpan]
+      const [guess, span] = [
+        Object.hasOwn(synonyms, key) ? synonyms[key] : didYouMean(key, keys),
+        entryOf(node, key)?.keySpan,
+      ]
       return {
         message: `${subject} has the unknown key '${key}'`,
-        hint: guess ? `did you mean '${guess}'?` : `it has no effect; the keys are ${keys.join(', ')}`,
+        hint: guess
+          ? `did you mean '${guess}'?`
+          : `the keys are ${keys.join(', ')}. List your own in tsplay_own_names`,
         span: span && { ...span, isPublic: true },
-        isTolerated: typo === undefined || typo in chart || !fits(chart[key], typo, options[typo]!),
       }
     })
   const version = entryOf(node, 'version')?.value
@@ -133,7 +117,7 @@ function chartMistakes(
   ]
 }
 
-function mistakesOf(setting: Setting, { name, option }: Variable): Mistake[] {
+function mistakesOf(setting: Setting, { name, option }: Variable, { run }: Cluster): Mistake[] {
   if (name === 'k3s_traefik_values')
     return typeof setting.value === 'string' && setting.value !== 'false'
       ? valuesMistakes('the values of Traefik', setting.value, setting.syntax)
@@ -142,15 +126,19 @@ function mistakesOf(setting: Setting, { name, option }: Variable): Mistake[] {
   const [charts, { syntax }] = [knownValue(setting), setting]
   return (Array.isArray(charts) ? charts : []).flatMap((chart, at) =>
     typeof chart === 'object' && chart
-      ? chartMistakes(chart, syntax?.kind === 'sequence' ? syntax.items[at] : undefined, option.options ?? {})
+      ? chartMistakes(
+          chart,
+          syntax?.kind === 'sequence' ? syntax.items[at] : undefined,
+          Object.keys(option.options ?? {}),
+          run.ownNames,
+        )
       : [],
   )
 }
 
 /** Checks the items of `cluster_charts`, and Traefik's values. Only a run that applies them stops. */
 export const chartFindings = (setting: Setting, variable: Variable, cluster: Cluster): Finding[] =>
-  mistakesOf(setting, variable).map(({ message, hint, span, isTolerated }) => {
-    const stops =
-      !isTolerated && cluster.run.roles.has('kube_addons') && isInEffect(setting, variable, cluster)
-    return { ...(stops ? refusal : noEffect)(setting, message, hint), span }
+  mistakesOf(setting, variable, cluster).map(({ message, hint, span }) => {
+    const stops = cluster.run.roles.has('kube_addons') && isInEffect(setting, variable, cluster)
+    return { ...refusal(setting, message, hint), span, severity: stops ? 'error' : 'warning' }
   })

@@ -121,5 +121,24 @@ export function componentFindings(cluster: Cluster): Finding[] {
           : []
       }),
     )
-  return [...unknownNames(cluster), ...conflicts]
+  return [...unknownNames(cluster), ...conflicts, ...unreadRegistries(cluster)]
+}
+
+/** Only the containerd of k3s reads registries.yaml. */
+function unreadRegistries({ settings, settingOf, servers, agents }: Cluster): Finding[] {
+  const isExternal = (host: string): boolean =>
+    ['docker', 'containerd', 'crio'].includes(String(settingOf(host, 'container_runtime')?.value))
+  return settings
+    .filter((at) => at.name === 'registries_config_yaml' && asksForSomething(at))
+    .filter(({ hosts }) => {
+      const nodes = hosts.filter((host) => servers.has(host) || agents.has(host))
+      return nodes.length > 0 && nodes.every(isExternal)
+    })
+    .map((at) =>
+      noEffect(
+        at,
+        `'${at.name}' has no effect with another container_runtime than k3s`,
+        'configure the registries in that runtime, and delete this setting',
+      ),
+    )
 }

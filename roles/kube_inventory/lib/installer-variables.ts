@@ -102,7 +102,7 @@ export const otherInstallers: ReadonlyMap<string, Unsupported> = new Map([
     'preflight_skip',
   ),
   ...entries(
-    'k3s_use_experimental k3s_use_unsupported_config k3s_install_hard_links k3s_become=true',
+    'k3s_use_experimental=true|false k3s_use_unsupported_config=true|false k3s_install_hard_links=true|false k3s_become=true',
     'nothing: tsplay needs no such switch',
   ),
   ...entries('copy_kubeconfig', 'kubeconfig, the path of a file on your machine'),

@@ -33,7 +33,7 @@ export function installerFindings({ settings, run, isKubespray, distribution }: 
       (isTechnoTim ? commonNames.get(name) : undefined) ??
       (distribution === 'kubeadm' && converted.includes(name) ? ofK3s : undefined) ??
       (isKubespraySetting(name) ? ofKubespray : undefined)
-    if (!entry || (run.userReads(name) && !partlyUsed.includes(name))) continue
+    if (!entry || run.ownNames.has(name) || (run.userReads(name) && !partlyUsed.includes(name))) continue
     if (entry.harmless.length > 0 && entry.harmless.includes(String(setting.value).replace(/^null$/, '')))
       continue
     const group = found.get(entry.instead) ?? { first: setting, names: new Set() }
@@ -44,7 +44,7 @@ export function installerFindings({ settings, run, isKubespray, distribution }: 
     noEffect(
       first,
       `variables of another installer have no effect: ${[...names].join(', ')}`,
-      `instead: ${instead}`,
+      `delete them, or list them in tsplay_own_names. Instead: ${instead}`,
     ),
   )
 }

@@ -30,11 +30,11 @@ export function sharedFindings(cluster: Cluster): Finding[] {
   ]
   return places.flatMap(({ name, hosts, place }): Finding[] => {
     const meant = sharedSetting(name, cluster)
-    if (!meant) return []
+    if (!meant || run.ownNames.has(name)) return []
     const isRead = run.userReads(name)
     if (isRead && (own.has(meant) || hosts.every((host) => cluster.settingOf(host, meant)))) return []
-    const hint = `rename it to '${meant}'${isRead ? `. If it is your own variable, give it another name, or also set '${meant}'` : ''}`
-    const severity = run.configures || run.hasOwnPlays ? 'error' : 'warning'
+    const hint = `rename it to '${meant}'${isRead ? `. If it is your own variable, list it in tsplay_own_names` : ''}`
+    const severity = run.hasOwnPlays ? 'error' : 'warning'
     return [
       {
         ...place,

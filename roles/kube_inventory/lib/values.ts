@@ -69,8 +69,7 @@ function distributionProblem(setting: Setting, { run }: Cluster): Problem | unde
   if (!isTypo && (systems.test(text) || run.userReads('distribution'))) return undefined
   const shown = setting.isComputed || typeof setting.value !== 'string' ? '' : ` '${text}'`
   return {
-    message: `the distribution${shown} is unknown, so the cluster is k3s`,
+    message: `the distribution${shown} is unknown`,
     hint: isTypo ? "did you mean 'kubeadm'?" : 'write k3s or kubeadm',
-    isTolerated: !isTypo,
   }
 }

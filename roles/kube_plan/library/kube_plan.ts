@@ -3,7 +3,6 @@ import { bool, text } from 'tsplay/kit'
 import type { Request } from 'tsplay/roles/kube_state/lib/request.js'
 import type { State } from 'tsplay/roles/kube_state/lib/state.js'
 import { clusterArguments, typed } from '../lib/arguments.js'
-import { inventoryConsents } from '../lib/consent.js'
 import { planOf } from '../lib/plan.js'
 import { now } from '../lib/record.js'
 import type { Summary } from '../lib/summary.js'
@@ -40,24 +39,21 @@ export const kubePlan = defineControl({
       ),
   }),
   readOnly: true,
-  run(
-    {
-      spec,
-      state,
-      request,
-      absent,
-      volumes,
-      silenced,
-      pods,
-      metrics,
-      discard_volumes: discardVolumes,
-      force_drain: forceDrain,
-      approved,
-      stage,
-      warnings: given,
-    },
-    { scope },
-  ) {
+  run({
+    spec,
+    state,
+    request,
+    absent,
+    volumes,
+    silenced,
+    pods,
+    metrics,
+    discard_volumes: discardVolumes,
+    force_drain: forceDrain,
+    approved,
+    stage,
+    warnings: given,
+  }) {
     const known = {
       ...state,
       absent,
@@ -73,7 +69,7 @@ export const kubePlan = defineControl({
     })
     if (stage === 'check') return { fields: { ...plan, time: 0 } }
     const { problems, needs } = plan
-    const warnings = [...plan.warnings, ...given, ...inventoryConsents(scope)]
+    const warnings = [...plan.warnings, ...given]
     const outcome = stage === 'prepared' ? 'No node was restarted' : 'Nothing was changed'
     if (problems.length > 0) throw new ModuleFailure(plan.reasons, { problems }).concluding(outcome)
     return {

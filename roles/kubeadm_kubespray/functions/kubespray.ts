@@ -48,54 +48,63 @@ const ownPattern = new RegExp(
 )
 
 /** Translates a kubespray inventory. Returns the add_host arguments for each node, the problems, and the warnings. */
-export const kubeadmFromKubespray = pure((input: { groups: Groups; hostvars: HostVars<object> }) => {
-  const { groups } = input
-  const hostvars = input.hostvars as HostVars<Settings>
-  const used = new Set<string>()
-  const reader =
-    (host: string): Read =>
-    (name, fallback) => {
-      used.add(name)
-      return (hostvars[host]![name] ?? fallback) as typeof fallback
+export const kubeadmFromKubespray = pure(
+  (input: { groups: Groups; hostvars: HostVars<object>; configures?: boolean }) => {
+    const { groups } = input
+    const hostvars = input.hostvars as HostVars<Settings>
+    const used = new Set<string>()
+    const reader =
+      (host: string): Read =>
+      (name, fallback) => {
+        used.add(name)
+        return (hostvars[host]![name] ?? fallback) as typeof fallback
+      }
+    const nodes = nodesOf(groups)
+    const hosts = nodes.map((name) => {
+      // A tsplay variable in the inventory takes precedence over the translated value.
+      const added = Object.entries(translate(name, reader(name))).filter(
+        ([key]) => key === 'distribution' || hostvars[name]![key] === undefined,
+      )
+      // Up to v2.26, kubespray's sample inventory sets kubeadm_patches to a mapping that disables patches.
+      const hasList = Array.isArray(hostvars[name]!.kubeadm_patches ?? [])
+      return { name, ...Object.fromEntries(added), ...(hasList ? {} : { kubeadm_patches: [] }) }
+    })
+    const problems = [...new Set(nodes.flatMap((name) => refusals(reader(name))))]
+    const servers = serversOf(groups)
+    const { etcd = servers } = groups
+    // kubespray often has two servers and three etcd members. With two members, etcd would tolerate no failure.
+    const recommendedHosts = servers.length % 2 === 0 && etcd.length % 2 === 1 ? etcd : servers
+    const isSeparate = etcd.length > 0 && !etcd.some((host) => nodes.includes(host))
+    if (!isSeparate && etcd.toSorted().join() !== servers.toSorted().join())
+      problems.push(
+        `the group etcd differs from kube_control_plane, and has nodes: give both groups the hosts ${recommendedHosts.join(', ')}, or give etcd only separate hosts. ` +
+          'For an etcd that you run yourself, remove the group, and set etcd.external in kubeadm_cluster_config',
+      )
+    const differenceWarnings = differences(reader(servers[0]!), isSeparate)
+    const unused = nodes.map((host) => {
+      const declared = [hostvars[host]!.tsplay_own_names].flat()
+      const names = Object.getOwnPropertyNames(hostvars[host]).filter(
+        (name) =>
+          !used.has(name) && isKubesprayVariable(name) && !ownPattern.test(name) && !declared.includes(name),
+      )
+      return unusedVariables(names, hostvars[host]!)
+    })
+    const unusedWarning = (text: string, kind: 'features' | 'settings') => {
+      const names = [...new Set(unused.flatMap((each) => each[kind]))].sort()
+      return names.length === 0 ? [] : [`${text}: ${names.join(', ')}`]
     }
-  const nodes = nodesOf(groups)
-  const hosts = nodes.map((name) => {
-    // A tsplay variable in the inventory takes precedence over the translated value.
-    const added = Object.entries(translate(name, reader(name))).filter(
-      ([key]) =>
-        key === 'distribution' ||
-        [key, key.replace(/^cluster_/, 'k3s_')].every((each) => hostvars[name]![each] === undefined),
-    )
-    // Up to v2.26, kubespray's sample inventory sets kubeadm_patches to a mapping that disables patches.
-    const hasList = Array.isArray(hostvars[name]!.kubeadm_patches ?? [])
-    return { name, ...Object.fromEntries(added), ...(hasList ? {} : { kubeadm_patches: [] }) }
-  })
-  const problems = [...new Set(nodes.flatMap((name) => refusals(reader(name))))]
-  const servers = serversOf(groups)
-  const { etcd = servers } = groups
-  // kubespray often has two servers and three etcd members. With two members, etcd would tolerate no failure.
-  const recommendedHosts = servers.length % 2 === 0 && etcd.length % 2 === 1 ? etcd : servers
-  const isSeparate = etcd.length > 0 && !etcd.some((host) => nodes.includes(host))
-  if (!isSeparate && etcd.toSorted().join() !== servers.toSorted().join())
-    problems.push(
-      `the group etcd differs from kube_control_plane, and has nodes: give both groups the hosts ${recommendedHosts.join(', ')}, or give etcd only separate hosts. ` +
-        'For an etcd that you run yourself, remove the group, and set etcd.external in kubeadm_cluster_config',
-    )
-  const differenceWarnings = differences(reader(servers[0]!), isSeparate)
-  const unused = nodes.map((host) => {
-    const names = Object.getOwnPropertyNames(hostvars[host]).filter(
-      (name) => !used.has(name) && isKubesprayVariable(name) && !ownPattern.test(name),
-    )
-    return unusedVariables(names, hostvars[host]!)
-  })
-  const unusedWarning = (text: string, kind: 'features' | 'settings') => {
-    const names = [...new Set(unused.flatMap((each) => each[kind]))].sort()
-    return names.length === 0 ? [] : [`${text}: ${names.join(', ')}`]
-  }
-  const warnings = [
-    ...unusedWarning('these features are on, but tsplay does not install them', 'features'),
-    ...differenceWarnings,
-    ...unusedWarning('these variables of the inventory do not configure the cluster', 'settings'),
-  ].map((text) => `warning: ${text}`)
-  return { hosts, problems, warnings }
-})
+    const ignored = [
+      ...unusedWarning('these features are on, but tsplay does not install them', 'features'),
+      ...unusedWarning('these variables of the inventory do not configure the cluster', 'settings'),
+    ]
+    if (input.configures)
+      problems.push(
+        ...ignored.splice(0).map((text) => `${text}. Delete them, or list them in tsplay_own_names`),
+      )
+    return {
+      hosts,
+      problems,
+      warnings: [...ignored, ...differenceWarnings].map((text) => `warning: ${text}`),
+    }
+  },
+)

@@ -4,8 +4,11 @@
   loop: <%= kubeadmKubesprayGroups({ groups }) %>
   loop_control: { label: <%= item.name %> }
 
+- name: Check that no group gives consent
+  kube_check_consent: {}
+
 - name: Translate the kubespray variables
-  set_fact: { kubeadm_translation: "<%= kubeadmFromKubespray({ groups, hostvars }) %>" }
+  set_fact: { kubeadm_translation: "<%= kubeadmFromKubespray({ groups, hostvars, configures: tsplay_configures }) %>" }
   run_once: true
 
 - name: Check that tsplay can create this cluster

@@ -99,6 +99,7 @@ const alwaysDefined: Readonly<Record<AlwaysName, Computed>> = {
   play_hosts: (context) => remainingHosts(context, 'ansible_play_batch').ofBatch,
   ansible_search_path: searchPath,
   tsplay_version: ({ run }) => run.options.version,
+  tsplay_configures: ({ run }) => run.plan.configures,
   ansible_check_mode: ({ run }) => run.options.check,
   ansible_diff_mode: ({ run }) => run.options.diff,
   ansible_forks: ({ run }) => run.options.forks,

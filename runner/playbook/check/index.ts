@@ -26,6 +26,7 @@ import { checkMisspelt } from './misspelt.js'
 import { addNames, checkLayers, checkNames, extendNames, type KnownNames, namesOfPlay } from './names.js'
 import { checkNotify, notifyTargetsOf } from './notify.js'
 import { checkSpecs } from './role-specs.js'
+import { ownNamesOf } from './strict.js'
 import { templateOf } from './template.js'
 import { checkPlayValues, checkStrategy, checkTaskValues } from './values.js'
 import { checkVarsFiles } from './vars-files.js'
@@ -90,7 +91,10 @@ export function checkPlan(plan: Plan, options: CheckOptions): ReadonlySet<string
   }
   const { report } = options
   if (!hasDynamicHosts) checkAbsentGroups(hosts, report)
-  checkMisspelt({ ...options, inventory, tasks: planTasks, used }, report)
+  checkMisspelt(
+    { ...options, inventory, tasks: planTasks, used, ownNames: ownNamesOf(plan.inventory) },
+    report,
+  )
   return used
 }
 

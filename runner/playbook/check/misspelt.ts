@@ -13,6 +13,7 @@ interface Settings {
   readonly tasks: readonly Task[]
   /** The variable names that expressions read. */
   readonly used: ReadonlySet<string>
+  readonly ownNames: ReadonlySet<unknown>
 }
 
 /**
@@ -20,7 +21,7 @@ interface Settings {
  * silently use its default. This is an error for `-e` if the playbook declares options, and a warning otherwise.
  */
 export function checkMisspelt(settings: Settings, report: Report): void {
-  const { inventory, extraVars, extraVarsOfFiles, playbookOptions, tasks, used } = settings
+  const { inventory, extraVars, extraVarsOfFiles, playbookOptions, tasks, used, ownNames } = settings
   const specs = [...new Set(tasks.map(specOf))]
   const options = new Set([...playbookOptions, ...specs.flatMap((spec) => Object.keys(spec ?? {}))])
   if (options.size === 0) return
@@ -29,7 +30,7 @@ export function checkMisspelt(settings: Settings, report: Report): void {
     for (const [name, { origin }] of layer.vars) inventoryNames.set(name, origin.span)
   let files: ReadonlySet<SourceFile> | undefined
   for (const name of new Set([...inventoryNames.keys(), ...extraVars.keys()])) {
-    if (options.has(name) || used.has(name)) continue
+    if (options.has(name) || used.has(name) || ownNames.has(name)) continue
     const isExtra = extraVars.has(name) && !inventoryNames.has(name)
     const isOnCommandLine = isExtra && !extraVarsOfFiles?.has(name)
     const suggestion =

@@ -55,7 +55,10 @@ export function runChecks(
     return variable && spanWithin(variable, path)
   }
   const repeats = new Map<string, Finding[]>()
+  const isOwn = ({ code, at }: Finding): boolean =>
+    code === 'no-effect' && at !== undefined && input.run.ownNames.has('name' in at ? at.name : at.group)
   for (const finding of withoutReported(findings, settings, earlier)) {
+    if (isOwn(finding)) continue
     const key = `${finding.severity} ${finding.message}`
     if (!repeats.get(key)?.push(finding)) repeats.set(key, [finding])
   }

@@ -9,6 +9,7 @@ import { allTasks, inventoryModules, namesSetBy, namesUsedBy } from './index.js'
 import { inventoryLayers } from './inventory.js'
 import { specOf } from './misspelt.js'
 import { unconditionalTasks } from './role-specs.js'
+import { ownNamesOf } from './strict.js'
 
 /** Describes a plan for the checks of roles. Most runs have no finding, so each answer is computed on first use. */
 export function outlineOf(plan: Plan, reader: Reader, used: ReadonlySet<string>): RunOutline {
@@ -23,7 +24,10 @@ export function outlineOf(plan: Plan, reader: Reader, used: ReadonlySet<string>)
   return {
     roles: new Set([...reader.usedRoles].map((path) => basename(path))),
     changesInventory: ownTasks.some(({ action }) => inventoryModules.has(action.module.name)),
-    configures: reader.headers.some(({ configures }) => configures),
+    configures: plan.configures,
+    asks: reader.headers.some(({ plan }) => plan !== undefined),
+    options: new Set(reader.headers.flatMap(({ options }) => [...options.keys()])),
+    ownNames: ownNamesOf(plan.inventory),
     hasOwnPlays: plan.plays.some(({ span }) => isOwn(span)),
     ownVariables: () =>
       new Map([

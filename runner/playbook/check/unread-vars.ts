@@ -8,6 +8,7 @@ import type { Variable } from '../../vars/layers.js'
 import { stackOf } from '../../vars/stack.js'
 import type { Plan } from '../plays.js'
 import type { Reader } from '../read/context.js'
+import { ownNamesOf } from './strict.js'
 
 const folderNames = ['group_vars', 'host_vars']
 
@@ -104,8 +105,9 @@ export function checkVarsOfProject(
   cwd: string,
   reader: Reader,
 ): void {
+  const ownNames = ownNamesOf(inventory)
   const matters = ([name]: [string, Variable]): boolean =>
-    used.has(name) || name.startsWith('ansible_') || documentedVariables().has(name)
+    !ownNames.has(name) && (used.has(name) || name.startsWith('ansible_') || documentedVariables().has(name))
   for (const dir of [resolve(cwd), resolve(cwd, 'playbooks')]) {
     const folders = dir === inventory.dir ? [] : foldersIn(dir, reader)
     if (folders.length === 0) continue

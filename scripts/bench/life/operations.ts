@@ -85,7 +85,7 @@ const operations: readonly Operation[] = [
   { name: 'remove', title: 'one agent less', needs: [...needs, 'add'], run: onlyTsplay(remove) },
   { name: 'upgrade', title: 'upgrade', needs, run: apply('upgrade.yml', nextVersion) },
   { name: 'manifests', title: 'empty `plan` with 5 MB of manifests', needs, run: onlyTsplay(planManifests) },
-  { name: 'reset', title: 'reset', needs, run: command(['reset', '-e', 'confirm=yes'], 'reset.yml') },
+  { name: 'reset', title: 'reset', needs, run: command(['reset', '-e', 'confirm=tsplay-lab'], 'reset.yml') },
 ]
 
 export const operationNames = [...new Set(operations.map(({ name }) => name))]

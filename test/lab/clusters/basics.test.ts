@@ -163,7 +163,7 @@ describe('reset.yaml', () => {
       'echo "#!/sbin/openrc-run" >/etc/init.d/k3s && ln -s /etc/init.d/k3s /etc/runlevels/default/k3s',
     ]
     expect((await lab.exec('agent-1', `sudo sh -c '${foreign.join(' && ')}'`)).stderr).toBe('')
-    const reset = await play(lab.inventoryPath, 'reset', '-e', 'confirm=yes')
+    const reset = await play(lab.inventoryPath, 'reset', '-e', 'confirm=tsplay-lab')
     expect(failures(reset)).toBe('')
     expect(reset.code).toBe(0)
     const leftovers = await runOnAll(

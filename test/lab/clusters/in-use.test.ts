@@ -250,7 +250,7 @@ describe('reset.yaml', () => {
     ['worker1', /worker1: still a node of the remaining cluster/],
     ['control', /a reset of control destroys the datastore of the nodes that --limit excludes: red\./],
   ])('refuses --limit %s', async (host, message) => {
-    expect(await refusal('reset', 'confirm=yes', `--limit=${host}`)).toMatch(message)
+    expect(await refusal('reset', 'confirm=tsplay-lab', `--limit=${host}`)).toMatch(message)
   })
 
   it('plans the other hosts while a server whose settings need its facts is down', async () => {

@@ -93,6 +93,6 @@ it('a schedule needs a program for SQLite and restarts nothing, and a reset remo
   expect(failures(await schedule())).toBe('')
   expect(await timers()).toMatch(/^Mon .*tsplay-backup.timer/)
   expect(await processes()).toEqual(before)
-  expect(failures(await play(inventory, 'reset', '-e', 'confirm=yes'))).toBe('')
+  expect(failures(await play(inventory, 'reset', '-e', 'confirm=tsplay-lab'))).toBe('')
   expect(await timers()).toBe('')
 })

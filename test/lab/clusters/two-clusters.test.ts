@@ -128,13 +128,13 @@ it("upgrade.yaml warns about a root-owned ~/.kube, and keeps the other cluster's
 
 it('reset.yaml removes k3s from a host whose home is read-only', async () => {
   await sh('test', 'chown -R debian: ~debian/.kube && mount -o remount,bind,ro,noexec /home')
-  const { output } = await succeed('test', 'reset', { confirm: 'yes' })
+  const { output } = await succeed('test', 'reset', { confirm: 'k3s-ansible' })
   expect(output).toContain('the login user keeps a copy of the kubeconfig')
   expect(await sh('test', 'systemctl is-active k3s; ls /usr/local/bin')).toBe('inactive\n')
 })
 
 it("reset.yaml leaves the user's kubeconfig, and the rebuilt cluster keeps its context and the former backups", async () => {
-  await succeed('prod', 'reset', { confirm: 'yes' })
+  await succeed('prod', 'reset', { confirm: 'k3s-ansible' })
   expect(await sh('prod', 'ls -A ~debian/.kube; cat ~debian/.kube/config')).toBe(`config\n${ownFile}`)
 
   const before = written()

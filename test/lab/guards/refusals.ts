@@ -47,7 +47,7 @@ const cases: readonly (readonly [title: string, playbook: string, guard: string,
     'a CA of another root',
     'certificates',
     'check-ca.yaml',
-    { vars: { ca_dir: join(folder, 'foreign'), force: true } },
+    { vars: { ca_dir: join(folder, 'foreign') }, args: ['-e', 'force=true'] },
   ],
   ['a new token for some servers', 'token', 'all-servers.yaml', { args: ['--limit=server-1'] }],
   [

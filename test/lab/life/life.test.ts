@@ -270,7 +270,7 @@ describe.sequential('the life cycle of a cluster', () => {
   })
 
   it('resets the cluster', async () => {
-    await expectConverges('reset', '-e', 'confirm=yes')
+    await expectConverges('reset', '-e', 'confirm=tsplay-lab')
     await expectStatus(
       Object.fromEntries([...desired.servers, ...desired.workers].map((host) => [host, [absent]])),
     )

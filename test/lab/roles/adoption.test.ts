@@ -260,7 +260,7 @@ it('reset.yaml wipes a custom data directory and lists the data that it keeps', 
     'mkdir -p /var/lib/rancher/k3s/server/db; touch /var/lib/rancher/k3s/server/db/state.db',
   )
   k3s.write('server-1', '/etc/rancher/k3s/config.yaml.d/91-own.yaml', 'etcd-snapshot-dir: /srv/snapshots\n')
-  const reset = await play(minimalInventory(), 'reset', '-e', 'confirm=yes')
+  const reset = await play(minimalInventory(), 'reset', '-e', 'confirm=tsplay-lab')
   expect(failures(reset)).toBe('')
   expect(reset.output).toContain('not deleted: the snapshots in /srv/snapshots on server-1')
   expect((await k3s.sh('server-1', 'ls /srv/k3s/server')).code).not.toBe(0)

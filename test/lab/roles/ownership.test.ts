@@ -216,19 +216,19 @@ describe('with k3s', () => {
   })
 
   it('reset.yaml refuses a node of a cluster without a server in the inventory', async () => {
-    const run = await play(inventoryOf(['server-1'], ['agent-1']), 'reset', '-e', 'confirm=yes')
+    const run = await play(inventoryOf(['server-1'], ['agent-1']), 'reset', '-e', 'confirm=tsplay-lab')
     expect(failures(run)).toContain('agent-1: a node of another cluster responds at this address')
     expectNoChanges(run)
   })
 
   it('reset.yaml lists each cluster before asking for confirmation, then wipes them all', async () => {
     const inventory = inventoryOf(['server-1', 'server-2'], ['agent-1', 'agent-2'])
-    const unconfirmed = await play(inventory, 'reset', '-e', 'confirm=no')
+    const unconfirmed = await play(inventory, 'reset', '-e', 'confirm=yes')
     expect(unconfirmed.output).toMatch(
       /2 different clusters.*CA \w{12}: server-1.*CA \w{12}: server-2, agent-1.*no cluster: agent-2/s,
     )
     expectNoChanges(unconfirmed)
-    expect(failures(await play(inventory, 'reset', '-e', 'confirm=yes'))).toBe('')
+    expect(failures(await play(inventory, 'reset', '-e', 'confirm=tsplay-lab'))).toBe('')
     for (const name of ['server-1', 'server-2'])
       expect((await k3s.sh(name, 'ls /var/lib/rancher/k3s/server')).code).not.toBe(0)
   })

@@ -101,7 +101,7 @@ export async function dualStack(cluster: ExampleCluster): Promise<void> {
     )
   cluster.placeGroups({})
   cluster.set({
-    ...{ cluster_charts: undefined, prune_nodes: undefined, discard_volumes: undefined },
+    cluster_charts: undefined,
     cluster_node_ip: "<%= ansible_host %>,fd00:1ab::<%= ansible_host.split('.')[3] %>",
     server_config_yaml: {
       'flannel-backend': 'host-gw',
@@ -116,7 +116,7 @@ export async function dualStack(cluster: ExampleCluster): Promise<void> {
 
   const routes = 'ip -4 route show root 10.42.0.0/16; ip -6 route show root fd00:42::/56'
   for (const found of await cluster.onAll(routes)) assert.equal(found.match(/ via /g)?.length, 2)
-  await cluster.play('reset', 'confirm=yes')
+  await cluster.play('reset', cluster.confirmation)
   const rules = 'nft list tables | grep tsplay; find /etc -name "tsplay-web*"'
   assert.deepEqual(await cluster.onAll([routes, rules, leftovers].join('\n')), ['', ''])
 }

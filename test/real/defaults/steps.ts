@@ -113,13 +113,9 @@ export async function restoreComponents(cluster: ExampleCluster): Promise<void> 
   await eventually(() => cluster.play('status', 'strict=true'))
 }
 
-/** The consent comes from the inventory. */
 export async function lostVolume(cluster: ExampleCluster): Promise<void> {
-  cluster.set({ prune_nodes: true, discard_volumes: true })
   cluster.setAgents([])
-  const output = await cluster.play('apply', '--yes')
-  assert.match(output, /inventory\.yaml:\d+:\d+: warning: 'prune_nodes'.*\[consent\]/)
-  assert.match(output, /PLAN\n(.+\n)*.*'discard_volumes'.*inventory\.yaml:\d+/)
+  await cluster.play('apply', 'prune_nodes=true', 'discard_volumes=true', '--yes')
   const warnings = async () => (await readStatus(cluster)).warnings.join('\n')
   const command = /default\/notes.*agent-1.* kubectl (.*?),/.exec(await warnings())?.[1]
   assert.ok(command)

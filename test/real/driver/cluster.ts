@@ -100,6 +100,11 @@ export class Cluster {
     this.set({ cluster_context: vars.cluster_context, cluster_verify_image: vars.cluster_verify_image })
   }
 
+  /** The variable that confirms a reset. */
+  get confirmation(): string {
+    return `confirm=${this.vars.cluster_context ?? 'k3s-ansible'}`
+  }
+
   addAgent(name: string): void {
     const cluster = readCluster(this.inventory)
     cluster.children!.agent!.hosts![name] = { ansible_host: this.addressOf(name) }

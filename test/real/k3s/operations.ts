@@ -113,7 +113,7 @@ export async function channel(cluster: ExampleCluster): Promise<void> {
 }
 
 export async function reset(cluster: ExampleCluster): Promise<void> {
-  await cluster.play('reset', 'confirm=yes')
+  await cluster.play('reset', cluster.confirmation)
   assert.equal((await cluster.onAll(leftovers)).join(''), '')
 }
 

@@ -49,7 +49,7 @@ export async function resetWithoutApi(cluster: Cluster): Promise<void> {
   assert.deepEqual(crash.hosts, ['server-1'])
   assert.match(crash.evidence.join(), /unknown flag: --last-typo/)
   assert.match(await cluster.play('certificates'), /server-1 +\/etc\/kubernetes/)
-  await cluster.play('reset', 'confirm=yes')
+  await cluster.play('reset', cluster.confirmation)
   await cluster.onAll('test ! -e /etc/kubernetes/kubelet.conf')
 }
 

@@ -110,9 +110,9 @@ ps -eo comm= | grep -E '^(etcd|kube|coredns|httpd|haproxy|keepalived|containerd-
 exit 0`
 
 export async function reset(cluster: Cluster): Promise<void> {
-  await cluster.refuses('unsafe-reset', 'reset', 'confirm=yes', `--limit=${cluster.agents[0]}`)
-  await cluster.refuses('other-distribution', 'reset', 'confirm=yes', 'distribution=k3s')
-  await cluster.play('reset', 'confirm=yes')
+  await cluster.refuses('unsafe-reset', 'reset', cluster.confirmation, `--limit=${cluster.agents[0]}`)
+  await cluster.refuses('other-distribution', 'reset', cluster.confirmation, 'distribution=k3s')
+  await cluster.play('reset', cluster.confirmation)
   await eventually(async () => assert.equal((await cluster.onAll(leftovers(cluster))).join(''), ''))
-  await cluster.changesNothing('reset', 'confirm=yes')
+  await cluster.changesNothing('reset', cluster.confirmation)
 }

@@ -76,7 +76,7 @@ export async function calicoLeftovers(cluster: Cluster): Promise<void> {
     `mkdir -p /var/log/calico /run/calico/cgroup && mount -t tmpfs none /run/calico/cgroup &&
 ip route add blackhole 10.244.9.0/26 proto 80 && ip route add blackhole 10.244.8.0/26 proto 12 && ip route add blackhole 192.0.2.0/24`,
   )
-  await cluster.play('reset', 'confirm=yes')
+  await cluster.play('reset', cluster.confirmation)
   const left = await cluster.sh(
     server,
     'ls -d /var/log/calico /run/calico 2>/dev/null; ip route show type blackhole',

@@ -182,7 +182,7 @@ export async function etcdServer(cluster: Cluster): Promise<void> {
 }
 
 export async function etcdReset(cluster: Cluster): Promise<void> {
-  await cluster.refuses(['limit', 'server-1'], 'reset', 'confirm=yes', '--limit=etcd')
+  await cluster.refuses(['limit', 'server-1'], 'reset', cluster.confirmation, '--limit=etcd')
   await reset(cluster)
   const leftovers = `find /etc /opt /run /var/lib -xdev -name '*etcd*' ! -path '/run/systemd/*'; pgrep -x etcd; ufw status | grep 2379; exit 0`
   assert.equal((await cluster.onAll(leftovers, later)).join(''), '')

@@ -26,7 +26,7 @@ export async function external(cluster: Cluster): Promise<void> {
 
 /** Checks that a reset keeps the external etcd and its data. */
 export async function release(cluster: Cluster): Promise<void> {
-  await cluster.play('reset', 'confirm=yes')
+  await cluster.play('reset', cluster.confirmation)
   await cluster.sh(
     'server-1',
     'test "$(systemctl show -P NRestarts etcd)" = 0 && pgrep -x etcd && ls /var/lib/etcd/default/member',

@@ -82,7 +82,7 @@ export const firewallSteps = (firewall: Firewall | null) => ({
     await checkPackets(cluster, 240_000)
   },
   async reset(cluster: Cluster) {
-    await cluster.play('reset', 'confirm=yes')
+    await cluster.play('reset', cluster.confirmation)
     const leftovers = isKubeadm(cluster) ? kubeadmLeftovers(cluster) : k3sLeftovers
     await eventually(async () => assert.equal((await cluster.onAll(leftovers)).join(''), ''), 20_000)
     if (!firewall) return

@@ -114,7 +114,7 @@ export async function bootstrapAgain(site: Site, newer: object): Promise<void> {
   expect(await version()).not.toBe(before.version)
   await expectNoHelmChart(site, 'network')
   expect(await state()).toEqual([2, 'flux'])
-  await site.run(0, ['reset.yaml', '-e', 'confirm=yes'])
+  await site.run(0, ['reset.yaml', '-e', 'confirm=tsplay-lab'])
   await site.apply(vars)
   expect([await state(), await valueOfMap(site, 'network-file')]).toEqual([[1, 'first'], 'first'])
   await site.expectEmptyPlan()

@@ -33,7 +33,7 @@ export async function copiedBackup(cluster: Cluster): Promise<void> {
   const copy = mkdtempSync(join(cluster.dir, 'copy-'))
   const { root } = cluster.lab.hosts.find(({ name }) => name === 'server-1')!
   execFileSync('tar', ['-xzf', `${root}/srv/copy.tgz`, '-C', copy])
-  await cluster.play('reset', 'confirm=yes')
+  await cluster.play('reset', cluster.confirmation)
   assert.equal(await cluster.sh('server-1', 'grep -rl key-of-the-store /etc || true'), '')
   await cluster.play('cluster')
   await cluster.play('restore', `backup=${copy}`, `confirm=${cluster.vars.cluster_context}`)

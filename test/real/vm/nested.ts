@@ -76,7 +76,7 @@ export const nestedSteps: Readonly<Record<string, (lab: Lab) => Promise<void>>> 
   },
 
   async down(lab) {
-    await inCheckout(lab, 'tsplay reset.yaml -e confirm=yes; lab down')
+    await inCheckout(lab, 'tsplay reset.yaml -e confirm=tsplay-lab; lab down')
     const traces = `systemctl list-units --all --no-legend 'tsl*'; ip -o link | grep tsl; grep tsplay /proc/mounts
       iptables-save | grep tsplay; pgrep -l nspawn`
     assert.equal(await onGuest(lab, `set +e; ${traces}; exit 0`), '')

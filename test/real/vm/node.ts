@@ -117,7 +117,7 @@ const reboot =
   }
 
 const reset: Step = async (cluster) => {
-  await cluster.play('reset', 'confirm=yes')
+  await cluster.play('reset', cluster.confirmation)
   const script = cluster.vars.distribution === 'k3s' ? k3sLeftovers : kubeadmLeftovers(cluster)
   // Docker stays installed, and so does its containerd.
   const lines = (await cluster.sh(guestOf(cluster.lab), script))

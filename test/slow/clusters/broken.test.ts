@@ -188,7 +188,7 @@ it('two lost servers of three; then a reset with the API down', async () => {
   cluster.set({})
   await healthy(cluster)
   await onServers('systemctl stop k3s')
-  await cluster.play('reset', 'confirm=yes')
+  await cluster.play('reset', 'confirm=tsplay-lab')
 })
 
 const variablesOf = (words: string): string[] =>

@@ -203,7 +203,7 @@ it('cluster.yaml with another runtime', async () => {
 })
 
 it('reset.yaml', async () => {
-  const steps = await compare('reset', ['confirm=yes'], 'Stopping')
+  const steps = await compare('reset', ['confirm=tsplay-lab'], 'Stopping')
   expect(steps.join('+').split('+').sort()).toEqual(hosts.toSorted())
 })
 

@@ -65,7 +65,7 @@ describe('a configuration change', () => {
 
 describe('reset.yaml', () => {
   it('allows a sharded prepare and a fresh install afterwards', async () => {
-    expect(failures(await play(lab.inventoryPath, 'reset', '-e', 'confirm=yes'))).toBe('')
+    expect(failures(await play(lab.inventoryPath, 'reset', '-e', 'confirm=tsplay-lab'))).toBe('')
     const shards = await Promise.all(
       ['1/2', '2/2'].map((shard) => play(lab.inventoryPath, 'prepare', '--shard', shard)),
     )

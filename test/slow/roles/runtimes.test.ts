@@ -371,7 +371,7 @@ describe('a runtime', () => {
     const containers = `tar c /etc/hostname | docker import - image && docker create --name other image x &&
       docker create --name pod --label io.kubernetes.pod.uid=1 image x`
     expect(await k3s.sh('agent-1', containers)).toMatchObject({ code: 0 })
-    expect(failures(await play(inventory, 'reset', '-e', 'confirm=yes'))).toBe('')
+    expect(failures(await play(inventory, 'reset', '-e', 'confirm=tsplay-lab'))).toBe('')
     expect((await k3s.sh('agent-1', 'docker ps --all --format {{.Names}}')).text).toBe('other\n')
     expect(await read()).toEqual(['', '', ''])
     expect((await k3s.sh('agent-2', 'ls /etc/containerd')).text).toBe('config.toml\n')

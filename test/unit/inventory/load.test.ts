@@ -73,7 +73,7 @@ describe('errors', () => {
     ['a: {hosts: {a: }}\n', '~1:1 a is a host and a group'],
     ['a: {vars: {ansible_group_priority: high}}\n', '1:36 ansible_group_priority must be a whole number'],
     ['a: {vars: {groups: 1}}\n', '~1:12 the variable groups has no effect'],
-    ['a: {hosts: {h: , h: }}\n', '~1:18 the key "h" occurs twice in this mapping'],
+    ['a: {hosts: {h: , h: {}}}\n', '~1:18 the key "h" occurs twice in this mapping'],
     [
       'plugin: aws_ec2\nregions: []\n',
       '1:1 this file configures the inventory plugin aws_ec2, which is not installed',

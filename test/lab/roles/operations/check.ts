@@ -14,7 +14,7 @@ const playbooks: Record<string, string[]> = {
   upgrade: ['k3s_version=v1.34.2+k3s1'],
   scale: ['prune=true'],
   'remove-node': ['node=server-1'],
-  reset: ['confirm=yes'],
+  reset: ['confirm=tsplay-lab'],
   ...(isSlow && {
     certificates: ['rotate=true'],
     kubeconfig: [],

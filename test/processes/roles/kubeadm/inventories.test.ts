@@ -54,10 +54,6 @@ describe('validation before connecting', () => {
       'cannot save an etcd',
     ],
     [{ airgap_dir: 'missing' }, 'airgap_dir has no directory'],
-    [
-      { airgap_dir: 'missing', server_config_yaml: 'a: b' },
-      "'server_config_yaml' is for k3s, and has no effect",
-    ],
   ])('cluster.yaml reports %j', async (vars, message) => {
     const ran = await run('cluster.yaml', inventory(vars))
     expect(ran.text).toContain(message)
@@ -136,6 +132,12 @@ kubeadm_patches: { enabled: false, source_dir: patches }`
   })
 
   it.each([
+    [
+      inventory,
+      'tls_min_version: VersionTLS13',
+      'do not configure the cluster: tls_min_version. Delete them',
+    ],
+    [inventory, 'discard_data: true', "'discard_data' in the inventory would let every run"],
     [inventory, 'kube_network_plugin: kube-ovn', 'kube_network_plugin kube-ovn is not supported'],
     [inventory, 'kubeadm_patches: { enabled: true }', 'make it a list of the patches'],
     [inventory, 'kubernetes_audit: true\nkubeadm_files: {}', 'kubernetes_audit cannot be combined'],

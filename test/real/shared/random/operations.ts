@@ -117,7 +117,7 @@ export const operations = {
   },
   'remove-holder': { words: () => playbook('remove-node', `node=${holder}`), refuses: always },
   'reset-holder': {
-    words: () => [...playbook('reset', 'confirm=yes'), '--limit', holder],
+    words: () => [...playbook('reset', 'confirm=tsplay-lab'), '--limit', holder],
     // A reset keeps the volume of the kubeadm cluster, so it needs no API.
     isAllowed: (model) => model.wanted.mistake !== 'mixed-up' && (onK3s(model) || mustAnswer(model)),
     refuses: always,

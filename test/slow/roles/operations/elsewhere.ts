@@ -57,7 +57,7 @@ export const describeElsewhere = ({ lab, k3s }: OperatedCluster): void => {
 
     it('is reset without deleting unrelated files in its data directory', async () => {
       await k3s.sh(host, `echo precious >${data}/mine`)
-      expect(failures(await run('reset', 'confirm=yes'))).toBe('')
+      expect(failures(await run('reset', 'confirm=elsewhere'))).toBe('')
       const remaining = await k3s.sh(host, `ls ${data}; cat /srv/mine`)
       expect(remaining.text).toBe('mine\nprecious\n')
     })

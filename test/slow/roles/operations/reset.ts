@@ -17,7 +17,8 @@ const printPreparedState =
 /** Tests reset.yaml, which destroys the cluster. IP forwarding was off on agent-1 before the installation. */
 export const describeReset = (cluster: OperatedCluster): void => {
   const { lab, k3s } = cluster
-  const reset = (...args: string[]): Promise<PlayResult> => cluster.run('reset', '-e', 'confirm=yes', ...args)
+  const reset = (...args: string[]): Promise<PlayResult> =>
+    cluster.run('reset', '-e', 'confirm=tsplay-lab', ...args)
 
   describe('a reset of some hosts', () => {
     it('is refused for nodes that still belong to the remaining cluster', async () => {

@@ -22,12 +22,12 @@ it('reports the mistakes in charts at their lines, also beside a value that only
   expect(found.toSorted((a, b) => Number.parseInt(a, 10) - Number.parseInt(b, 10))).toEqual(
     [
       /^6 error: .*'verison' .*'version'/,
-      /^6 warning: .*'owner'/,
+      /^6 error: .*'owner'/,
       /^8 warning: 1.10 is read as/,
       /^8 error: .*number 1\.1 .*"1\.10"/,
       /^9 error: .*'value' .*'values'/,
       /^14 error: .*queue are not valid YAML.*tabs/,
-      /^15 warning: .*'chart_ref' .*'chart'/,
+      /^15 error: .*'chart_ref' .*'chart'/,
       /^16 error: .*Traefik are not valid YAML/,
     ].map((pattern) => expect.stringMatching(pattern)),
   )
@@ -40,19 +40,9 @@ it.each(['backup.yaml', 'upgrade.yaml'])('only warns in %s, which applies no cha
   )
 })
 
-it.each([
-  ['stage: prod', 'warning'],
-  ['stage: unmanaged', 'error'],
-  ['value: 3', 'warning'],
-  ['repos: [a, b]', 'warning'],
-  ['rep: ann', 'warning'],
-  ['rep: "https://charts.example"', 'error'],
-  ['specs: small', 'warning'],
-  ['update_crd: true', 'error'],
-])('takes %s for a typo only if the value fits the guessed key', (entry, level) => {
-  expect(findings(cluster(`cluster_charts: [{ name: web, ${entry} }]`), { playbook: 'addons.yaml' })).toEqual(
-    [expect.stringMatching(`${level}: .*unknown key`)],
-  )
+it('accepts a key that the user has declared', () => {
+  const lines = ['cluster_charts: [{ name: web, stage: prod }]', 'tsplay_own_names: [stage]']
+  expect(findings(cluster(...lines), { playbook: 'addons.yaml' })).toEqual([])
 })
 
 it.each(['|PLANT', '"\\UPLANT123"', '!a!PLANT'])(

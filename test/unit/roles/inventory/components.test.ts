@@ -3,25 +3,25 @@ import { cluster, findings, firstLine } from './findings.js'
 
 it.each<Record<string, string | null>>([
   {
-    'k3s_disable: [local-path]': "warning: .*'local-path'.* no such component .*'local-storage'",
-    'extra_server_args: --disable=servicelb,treafik': "warning: .*did you mean 'traefik'",
-    'k3s_servicelb_pool: edge': 'warning: .*needs servicelb',
+    'k3s_disable: [local-path]': "error: .*'local-path'.* no such component .*'local-storage'",
+    'extra_server_args: --disable=servicelb,treafik': "error: .*did you mean 'traefik'",
+    'k3s_servicelb_pool: edge': 'error: .*needs servicelb',
     'k3s_helm_controller: false': null,
-    'k3s_traefik_values: { a: 1 }': 'warning: .*needs helm-controller',
+    'k3s_traefik_values: { a: 1 }': 'error: .*needs helm-controller',
   },
   {
     'server_config_yaml: "{ disable-helm-controller: true, disable: coredns }"': null,
     'cluster_charts: [{ name: a }]': "error: .*which 'server_config_yaml' disables",
-    'cluster_dns_nodes_per_replica: 8': 'warning: .*is disabled',
-    'force: yes': "warning: 'force' in the inventory .*-e force=true",
-    'prune_nodes: true': "warning: 'prune_nodes' in the inventory .*--prune",
+    'cluster_dns_nodes_per_replica: 8': 'error: .*is disabled',
+    'force: yes': "error: 'force' in the inventory .*-e force=true",
+    'prune_nodes: true': "error: 'prune_nodes' in the inventory .*prune_nodes=true",
     'discard_data: false': null,
   },
   {
-    'discard_sources: [db]': "warning: 'discard_sources' in the inventory .*with their data",
+    'discard_sources: [db]': "error: 'discard_sources' in the inventory .*with their data",
     'rerun_jobs: []': null,
     'extra_server_args: --disable=traefik': null,
-    'k3s_traefik_values: { a: 1 }': 'warning: .*needs traefik',
+    'k3s_traefik_values: { a: 1 }': 'error: .*needs traefik',
   },
 ])('reports components and consent at their lines: %#', (lines) => {
   expect(findings(cluster(...Object.keys(lines))).sort()).toEqual(

@@ -25,9 +25,9 @@ it('--syntax-check prints the file and the line, and fails only for an error', a
     exitCode: 1,
     stderr: expect.stringContaining("i.yaml:5:5: error: variable 'cluster_charts' must be of type list"),
   })
-  expect(await check('node_labels: {}')).toMatchObject({
+  expect(await check('api_vip_timeout: soon')).toMatchObject({
     exitCode: 0,
-    stderr: expect.stringMatching(/i\.yaml:5:5: warning: .* \[no-effect\]/),
+    stderr: expect.stringMatching(/i\.yaml:5:5: warning: .* \[bad-argument\]/),
   })
 })
 
@@ -54,7 +54,7 @@ describe('a wrong value', () => {
         "'rack=row 1' in 'cluster_node_labels' is not a label",
       ],
       ['k3s_traefik_values: 3', "variable 'k3s_traefik_values' must be"],
-      ['distribution: Kubeadm', "the distribution 'Kubeadm' is unknown, so the cluster is k3s (did you mean"],
+      ['distribution: Kubeadm', "the distribution 'Kubeadm' is unknown (did you mean"],
       [
         'extra_server_args: --disable servicelb traefik --tls-san a',
         "k3s stops reading 'extra_server_args' at 'traefik' after --disable, and ignores --tls-san",
@@ -70,7 +70,6 @@ describe('a wrong value', () => {
 
   it('is a warning if the run does not depend on it', () =>
     expectAtLines([
-      ['distribution: k8s', "warning: the distribution 'k8s' is unknown"],
       ['extra_server_args: --cluster-init true', "warning: k3s stops reading 'extra_server_args' at 'true'"],
       ['api_vip_timeout: soon', "warning: variable 'api_vip_timeout' must be of type int"],
       ['k3s_reset_keep: { a: b }', "warning: variable 'k3s_reset_keep' must be of type list"],
@@ -109,27 +108,27 @@ it('names near misses, internal variables and settings of the other distribution
   expectAtLines([
     [
       'node_labels: {}',
-      "warning: nothing uses the variable 'node_labels' (did you mean 'cluster_node_labels'?)",
+      "error: nothing uses the variable 'node_labels' (did you mean 'cluster_node_labels'?)",
     ],
     [
       'kube_taints: []',
-      "warning: nothing uses the variable 'kube_taints' (did you mean 'cluster_node_taints'?)",
+      "error: nothing uses the variable 'kube_taints' (did you mean 'cluster_node_taints'?)",
     ],
     [
       'k3s_extra_server_args: a',
-      "warning: nothing uses the variable 'k3s_extra_server_args' (did you mean 'extra_",
+      "error: nothing uses the variable 'k3s_extra_server_args' (did you mean 'extra_",
     ],
-    ['k3s_versoin: a', "warning: nothing uses the variable 'k3s_versoin'"],
+    ['k3s_versoin: a', "error: nothing uses the variable 'k3s_versoin'"],
     [
       'k3s_rest_keep: []',
-      "warning: nothing uses the variable 'k3s_rest_keep' (did you mean 'k3s_reset_keep'?)",
+      "error: nothing uses the variable 'k3s_rest_keep' (did you mean 'k3s_reset_keep'?)",
     ],
     [
       'k3s_disabled: [traefik]',
-      "warning: 'k3s_disabled' is an internal variable, which the inventory cannot set (did",
+      "error: 'k3s_disabled' is an internal variable, which the inventory cannot set (did",
     ],
-    ['kubeadm_version: v1.37.1', "warning: 'kubeadm_version' is for kubeadm, and has no effect with k3s"],
-    ['kube_version: 1.37.1', 'warning: variables of another installer have no effect: kube_version'],
+    ['kubeadm_version: v1.37.1', "error: 'kubeadm_version' is for kubeadm, and has no effect with k3s"],
+    ['kube_version: 1.37.1', 'error: variables of another installer have no effect: kube_version'],
   ]))
 
 it("leaves the user's own variables alone", () => {
@@ -161,11 +160,11 @@ k3s_cluster:
 `
   expect(findings(inventory).toSorted()).toEqual(
     matching(
-      /^11 warning: 'k3s_version' has no effect: the group k3s_cluster has no hosts/,
-      /^3 warning: 'agent_config_yaml' has no effect on servers/,
-      /^4 warning: 'distribution' is read from the first server, s1/,
-      /^7 warning: 'k3s_server_role' has no effect on agents \(/,
-      /^9 warning: 'agent_group' does not choose the hosts here \(set it for the group all/,
+      /^11 error: 'k3s_version' has no effect: the group k3s_cluster has no hosts/,
+      /^3 error: 'agent_config_yaml' has no effect on servers/,
+      /^4 error: 'distribution' is read from the first server, s1/,
+      /^7 error: 'k3s_server_role' has no effect on agents \(/,
+      /^9 error: 'agent_group' does not choose the hosts here \(set it for the group all/,
     ),
   )
 })
@@ -173,7 +172,7 @@ k3s_cluster:
 it('shows a finding of many hosts three times', () => {
   const agents = Array.from({ length: 500 }, (_, at) => `a${at} k3s_agentless=true\n`).join('')
   expect(findings(`[server]\ns1\n[agent]\n${agents}`)).toEqual(
-    matching(/^4 warning/, /^5 warning/, /^6 warning: .* \(here, and in 497 more\)/),
+    matching(/^4 error/, /^5 error/, /^6 error: .* \(here, and in 497 more\)/),
   )
 })
 

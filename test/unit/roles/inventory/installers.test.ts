@@ -28,7 +28,7 @@ it('names a variable only if its value asks for something else', () => {
     findings(cluster(`k3s_state: ${state}`, 'k3s_service_wants: []'), { playbook: 'reset.yaml' })
   expect(check('installed')).toEqual([])
   expect(check('stopped')).toEqual([
-    expect.stringMatching(/^5 warning: .*: k3s_state \(instead: the commands stop/),
+    expect.stringMatching(/^5 warning: .*: k3s_state \(.*Instead: the commands stop/),
   ])
 })
 

@@ -2,7 +2,6 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { expect, it } from 'vitest'
 import { toPlain } from '../../../../runner/syntax/read.js'
-import { play } from '../../../support/playbook.js'
 import { read } from '../../syntax/support.js'
 
 const root = resolve(import.meta.dirname, '../../../..')
