@@ -5,7 +5,12 @@ export interface Params {
   firewall_seen?: Hosts
   firewall_unknown_peers?: Hosts
   firewall_gone?: readonly string[]
-  firewall_restricts_web?: boolean
+  firewall_restricts?: boolean
+}
+
+export interface Inputs {
+  /** The consent that the first enforcement of firewall_api_from cuts off current clients. */
+  firewall_cut_clients: unknown
 }
 
 export interface Results {

@@ -49,8 +49,8 @@ export const registry = {
     'the download from GitHub',
   ),
   'k3s-defaults': k3s(
-    'all packaged components: an application with a PVC and an Ingress through a failed chart, an upgrade and a restore; disabling Traefik; `firewall_web_enforce` with ufw, nftables and IPv6',
-    '`firewall_web_enforce` with firewalld or kubeadm',
+    'all packaged components: an application with a PVC and an Ingress through a failed chart, an upgrade and a restore; disabling Traefik; `firewall_web_from` with ufw, nftables and IPv6',
+    '`firewall_web_from` with firewalld or kubeadm',
   ),
   'k3s-sudo-rs': k3s(
     'Debian 13 with sudo-rs, uutils and a sudo password: backup, an empty token, a lost node password, a restore with a restricted ingress, the bundle, reset',

@@ -5,6 +5,6 @@ firewall_confirm_timeout: <%= (45 + Math.ceil(ansible_play_hosts.length / 4)) * 
 firewall_api_from: []
 firewall_node_ports_from: []
 firewall_web_from: []
-firewall_web_enforce: false
+firewall_close_overlay: null
 firewall_between_nodes: []
 firewall_node_networks: []

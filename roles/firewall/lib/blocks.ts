@@ -15,6 +15,29 @@ const widthOf = (version: 4 | 6): number => (version === 4 ? 32 : 128)
 /** Whether the string is an IP address or a network. */
 export const isSource = (source: string): boolean => readAddress(source.split('/')[0]!) !== undefined
 
+/** Whether a source is this address, or a network with it. */
+export function contains(source: string, address: string): boolean {
+  if (!isSource(source)) return false
+  const [outer, inner] = [rangeOf(source), rangeOf(address)]
+  return outer.version === inner.version && outer.first <= inner.first && inner.end <= outer.end
+}
+
+const localNetworks = [
+  '10.0.0.0/8',
+  '100.64.0.0/10',
+  '127.0.0.0/8',
+  '169.254.0.0/16',
+  '172.16.0.0/12',
+  '192.168.0.0/16',
+]
+
+/** Whether the text is an address that the internet may route. */
+export const isPublic = (address: string): boolean =>
+  isSource(address) &&
+  (address.includes(':')
+    ? contains('2000::/3', address)
+    : !localNetworks.some((network) => contains(network, address)))
+
 /** Merges the sources into the fewest CIDR blocks that cover them exactly. A short list of plain addresses is unchanged. */
 export function compact(sources: readonly string[]): readonly string[] {
   const ranges = mergeRanges(sources.map(rangeOf))

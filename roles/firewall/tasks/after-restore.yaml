@@ -1,7 +1,7 @@
 # The restored Services may have other node ports.
-- when: firewall_restricts_web && facts[kube_distribution].role !== null && !ansible_check_mode
+- when: firewall_listed.includes('web') && facts[kube_distribution].role !== null && !ansible_check_mode
   block:
-    - include_tasks: web.yaml
+    - include_tasks: restrict.yaml
       vars: { firewall_awaits_api: true }
 
     - name: Check that the ports of the ingress are known

@@ -21,13 +21,7 @@
 - name: Find the ports that the cluster needs
   include_role: { name: kube_distribution, tasks_from: ports }
 
-- name: Resolve the name of the load balancer
-  command: { argv: [getent, ahosts, <%= firewall_balancer_name %>] }
-  check_mode: false
-  changed_when: false
-  failed_when: false
-  when: firewall_balancer_name !== ''
-  register: firewall_resolved
+- import_tasks: balancer.yaml
 
 # Debian starts it on installation, when only port 22 is open.
 - name: Keep firewalld from starting

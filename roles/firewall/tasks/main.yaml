@@ -2,10 +2,10 @@
   include_tasks: configure.yaml
   when: manage_firewall && firewall_kinds.length > 0
 
-- name: Restrict who reaches the ingress
-  include_tasks: web.yaml
-  when: firewall_restricts_web
+- name: Enforce the lists of sources
+  include_tasks: restrict.yaml
+  when: firewall_restricts && (firewall_may_restrict || facts.firewall.nftables !== 'absent')
 
-- name: Remove a former restriction of the ingress
-  include_tasks: remove-web.yaml
-  when: manage_firewall && facts.firewall.nftables !== 'absent' && !firewall_restricts_web
+- name: Let the nodes outside the run admit the joining ones
+  include_tasks: admit.yaml
+  when: firewall_restricts && kube_installed.role === null && firewall_outside.length > 0

@@ -26,5 +26,5 @@
 - include_tasks: remove-nftables.yaml
   when: facts.firewall.nftables !== 'absent'
 
-- include_tasks: remove-web.yaml
+- include_tasks: remove-restrictions.yaml
   when: facts.firewall.nftables !== 'absent'

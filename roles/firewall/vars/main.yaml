@@ -10,9 +10,8 @@ firewall_open_file: /etc/nftables.d/tsplay-open.nft
 firewall_ssh_file: /etc/nftables.d/tsplay-access.nft
 firewall_keep_script: /etc/nftables.d/tsplay-keep.sh
 firewall_drop_in_dir: /etc/systemd/system/nftables.service.d
-firewall_web_file: /etc/tsplay-web.nft
-firewall_web_unit: /etc/systemd/system/tsplay-web.service
-firewall_restricts_web: <%= kubeWebMode({ manage_firewall, firewall_web_from, firewall_web_enforce }) === 'enforced' %>
+firewall_table_file: /etc/tsplay-web.nft
+firewall_table_unit: /etc/systemd/system/tsplay-web.service
 # The iptables that a distribution bundles.
 firewall_programs: <%= kube_data_dir %>/data/current/bin/aux
 
@@ -62,6 +61,34 @@ firewall_cluster:
   web_from: <%= firewall_web_from %>
   between_nodes: <%= firewall_between_nodes %>
   gone: <%= firewall_gone %>
+
+# What tsplay's own table restricts. It is only for nodes; firewall_had is what its file has now.
+firewall_restricts: <%= manage_firewall %>
+firewall_listed: <%= kubeListedSubjects({ manage_firewall, firewall_api_from, firewall_web_from, firewall_node_ports_from }, kube_is_server) %>
+firewall_had: <%= kubeTableSubjects(vars.firewall_table_now?.stdout ?? '') %>
+firewall_own_addresses: <%= (facts.network?.interfaces ?? []).flatMap(link => [...link.ipv4, ...link.ipv6]) %>
+firewall_is_public: <%= kubeHasPublicAddress([...firewall_own_addresses, ...firewall_external_ips, kube_addresses[inventory_hostname] ?? ''], firewall_networks) %>
+firewall_may_restrict: <%= firewall_listed.length > 0 || (firewall_close_overlay ?? firewall_is_public) %>
+firewall_has_overlay: <%= kubeOverlayPorts(kube_ports).length > 0 %>
+firewall_is_exposed: <%= firewall_is_public && firewall_kinds.length === 0 && firewall_has_overlay %>
+firewall_keeps_overlay_open: <%= kubeKeepsOverlayOpen(firewall_seen, hostvars) %>
+firewall_closes_overlay: >-
+  <%= (firewall_close_overlay ?? (firewall_had.includes('overlay') || (firewall_is_exposed && kube_installed.role === null && !firewall_keeps_overlay_open))) && firewall_has_overlay %>
+firewall_subjects: "<%= facts.init === 'systemd' ? kubeWithOverlay(firewall_listed, firewall_closes_overlay) : [] %>"
+firewall_expected: <%= kubeWithOverlay(firewall_listed, (firewall_close_overlay ?? firewall_is_exposed) && firewall_has_overlay) %>
+firewall_closings: <%= kubeClosings(ansible_play_hosts, hostvars) %>
+firewall_required: <%= kubeRequiringSettings(firewall_listed, firewall_kinds.length > 0, firewall_close_overlay === true && firewall_has_overlay) %>
+firewall_can_load: <%= vars.firewall_loadable?.stdout !== '' %>
+
+# The API also knows the nodes that the run has not read, or that the inventory lacks.
+firewall_api_addresses: <%= kube_known_nodes.flatMap(node => node.addresses).filter(address => !firewall_gone.includes(address)) %>
+firewall_node_sources: <%= kubeNodeSources(firewall_all_peers, firewall_networks, firewall_api_addresses) %>
+
+# The nodes outside the run that may have a table. The survey has already asked the servers.
+firewall_unread: <%= firewall_listed_peers.filter(peer => peer.facts === null).map(peer => peer.host) %>
+firewall_excluded: <%= firewall_unread.filter(host => !ansible_play_hosts_all.includes(host) && !groups.tsplay_skipped?.includes(host)) %>
+firewall_outside: <%= firewall_excluded.filter(host => kube_answering.includes(host) || firewall_may_restrict || firewall_has_public_node) %>
+firewall_has_public_node: <%= kubeHasPublicAddress(firewall_node_sources.addresses.map(source => source.split('/')[0]), firewall_networks) %>
 
 # Arguments of nftables.sh.
 firewall_open_arguments: >-

@@ -7,4 +7,3 @@ kube_plan_arguments:
   discard_volumes: <%= vars.discard_volumes ?? false %>
   force_drain: <%= vars.cluster_force_drain ?? false %>
   approved: <%= vars.tsplay_approved ?? omit %>
-  warnings: "<%= kube_request.converges ? kubeWebWarnings(ansible_play_hosts, hostvars) : [] %>"

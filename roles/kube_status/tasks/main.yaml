@@ -50,8 +50,8 @@
 
 - include_role: { name: kube_distribution, tasks_from: members }
 
-- include_role: { name: firewall, tasks_from: web-status }
-  when: kubeWebMode(hostvars[inventory_hostname]) === 'enforced' && kube_status_is_node
+- include_role: { name: firewall, tasks_from: status }
+  when: kube_status_is_node
 
 - name: Read the volumes of pods that cannot be scheduled
   kube_volumes: { kubectl: <%= kube_kubectl %>, timeout: <%= 10 * cluster_timeout_factor %> }
@@ -73,7 +73,7 @@
       chart: <%= kube_status_chart_problems %>
       scheduled-backup: <%= kube_status_schedules.problems %>
     backup_age: <%= kube_status_schedules.age %>
-    warnings: <%= [...kube_status_members.warnings ?? [], ...kubeWebWarnings(ansible_play_hosts, hostvars), ...kubeStrandedClaims(hostvars[kube_status_answered]?.kube_status_volumes)] %>
+    warnings: <%= [...kube_status_members.warnings ?? [], ...kubeFirewallWarnings(ansible_play_hosts, hostvars), ...kubeStrandedClaims(hostvars[kube_status_answered]?.kube_status_volumes)] %>
     said: <%= kube_status_said %>
     asked: <%= kube_servers.some(host => ansible_play_hosts_all.includes(host)) %>
     agentless: <%= kube_status_members.agentless ?? [] %>

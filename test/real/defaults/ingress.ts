@@ -48,12 +48,10 @@ export async function webSources(cluster: ExampleCluster): Promise<void> {
   for (const host of hosts) await lab.install(host, 'ufw', 'nftables')
   await cluster.sh('server-1', 'ufw allow 22/tcp && ufw --force enable')
   cluster.set({ firewall_web_from: [address(listed)] })
-  assert.match(await apply(cluster), /^PLAN\n(.+\n)*Warnings\n.*firewall_web_enforce/)
-  assert.match(await statusWarnings(cluster), /firewall_web_from.*firewall_web_enforce/)
+  assert.match(await statusWarnings(cluster), /firewall_web_from is not enforced/)
   await expectIngress(cluster, addresses, 'open')
 
-  cluster.set({ firewall_web_enforce: true })
-  assert.doesNotMatch(await apply(cluster), /bypass/)
+  assert.match(await apply(cluster), /Losses and outages\n.*firewall_web_from/)
   assert.doesNotMatch(await statusWarnings(cluster), /firewall_web_from/)
   await expectIngress(cluster, addresses, 'restricted')
   const otherService = addresses.map((each) => `${each}/30080`)
@@ -70,7 +68,7 @@ export async function webSources(cluster: ExampleCluster): Promise<void> {
     await expectIngress(cluster, addresses, 'restricted')
   }
 
-  cluster.set({ firewall_web_from: undefined, firewall_web_enforce: undefined })
+  cluster.set({ firewall_web_from: undefined })
   await apply(cluster)
   await expectIngress(cluster, addresses, 'open')
   await expectNote(cluster)
@@ -80,7 +78,7 @@ export async function webSources(cluster: ExampleCluster): Promise<void> {
 export async function restoredIngress(cluster: ExampleCluster): Promise<void> {
   const { address } = k3sHosts(cluster.lab)
   await moveNodePort(cluster)
-  cluster.set({ firewall_web_from: [address(listed)], firewall_web_enforce: true })
+  cluster.set({ firewall_web_from: [address(listed)] })
   await cluster.play('cluster')
   await cluster.play('restore', ...latestBackup(cluster).options)
   assert.doesNotMatch(await cluster.kubectl('-n kube-system get service traefik'), /80:30081/)
@@ -109,7 +107,6 @@ export async function dualStack(cluster: ExampleCluster): Promise<void> {
       'service-cidr': '10.43.0.0/16,fd00:43::/112',
     },
     firewall_web_from: [address(listed), address6(listed)],
-    firewall_web_enforce: true,
   })
   await apply(cluster)
   await expectIngress(cluster, [...hosts.map(address), ...hosts.map(address6)], 'restricted')

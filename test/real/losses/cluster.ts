@@ -80,7 +80,7 @@ export class LossyCluster extends Cluster {
       this.set({
         kubeadm_timeout: undefined,
         firewall_enable: this.isReal,
-        firewall_api_from: [`${stateOf(this.lab.dir).subnet}.1`],
+        firewall_api_from: this.isReal ? [`${stateOf(this.lab.dir).subnet}.1`] : [],
         k3s_disable: ['traefik', 'servicelb', 'metrics-server', 'local-storage'],
       })
     await this.reinstall(this.hosts)

@@ -50,8 +50,28 @@ it.each([
   ['k3s_kube_proxy: false'],
   ['extra_server_args: --disable-kube-proxy'],
   ['kubeadm_cluster_config: { proxy: { disabled: true } }', 'distribution: kubeadm'],
-])('warns that the ingress may be open with %s', (...lines) => {
-  expect(findings(cluster('firewall_web_enforce: true', ...lines), { playbook: 'status.yaml' })).toEqual([
-    expect.stringMatching('5 warning: .*kube-proxy is off'),
+])('refuses lists that a replacement of kube-proxy would bypass: %s', (...lines) => {
+  const withList = (list: string) => findings(cluster(list, ...lines))
+  expect(withList('firewall_web_from: [192.0.2.1]')).toEqual([
+    expect.stringMatching('5 error: .*kube-proxy is off'),
   ])
+  expect(withList('firewall_node_ports_from: [192.0.2.1]')).toEqual([expect.stringMatching('5 error')])
+  expect(withList('firewall_web_from: [any]')).toEqual([])
+  expect(withList('firewall_api_from: [192.0.2.1]')).toEqual([])
+})
+
+it('refuses a list with manage_firewall: false, but lets other commands run', () => {
+  const inventory = cluster('firewall_api_from: [192.0.2.1]', 'manage_firewall: false')
+  expect(findings(inventory)).toEqual([expect.stringMatching('5 error: .*manage_firewall is false')])
+  expect(findings(inventory, { playbook: 'backup.yaml' })).toEqual([expect.stringMatching('5 warning')])
+})
+
+it.each([
+  [true, '[192.0.2.1]', 0],
+  [true, '[]', 1],
+  [false, '[192.0.2.1]', 1],
+  [false, '[any]', 0],
+])('refuses firewall_web_enforce: %s with %s only if it contradicts the list', (value, list, count) => {
+  const found = findings(cluster(`firewall_web_enforce: ${value}`, `firewall_web_from: ${list}`))
+  expect(found).toEqual(Array(count).fill(expect.stringMatching('5 error: .*always enforced')))
 })

@@ -1,0 +1,49 @@
+import { defineControl, ModuleFailure, z } from 'tsplay'
+import { bool, port, text, withCode, wrongSetting } from 'tsplay/kit'
+import { blockedClients } from '../lib/clients.js'
+import { clusterArgument, requestOf } from '../lib/request.js'
+import { noTable, restrictingTable, subjects } from '../lib/restrictions.js'
+
+export const kubeRestrictionPlanModule = defineControl({
+  name: 'kube_restriction_plan',
+  doc: {
+    summary: 'Plan the table that enforces the lists of sources',
+    description:
+      'Returns `table`, the file for nftables, and `undo`, the commands that load the present one. Fails if the table would cut off a client of the API. Changes nothing.',
+    examples: [
+      "- kube_restriction_plan: { cluster: <%= firewall_cluster %>, subjects: [api], nodes: <%= firewall_node_sources %>, ssh_ports: [22], file: '' }\n  register: plan",
+    ],
+  },
+  args: z.strictObject({
+    cluster: clusterArgument.describe('The networks and the lists of the cluster.'),
+    subjects: z.array(z.enum(subjects)).describe('What to restrict.'),
+    nodes: z
+      .strictObject({ addresses: z.array(text), complete: bool })
+      .describe('The addresses of the nodes. Unless they are complete, those of the file stay.'),
+    ssh_ports: z.array(port).describe('All ports of sshd, which stay open.'),
+    ports: z
+      .array(text)
+      .nullable()
+      .default(null)
+      .describe('The ports of the ingress; null keeps those of the file.'),
+    connections: z
+      .array(text)
+      .default([])
+      .describe('The connections that must stay: the lines of clients.sh.'),
+    file: z.string().describe('The present file of the table.'),
+  }),
+  readOnly: true,
+  run({ cluster, ssh_ports: sshPorts, ports: ingress, file: previous, connections, ...rest }) {
+    const request = { ...rest, cluster: requestOf(cluster), sshPorts, ingress, previous }
+    const clients = blockedClients(request, connections)
+    if (clients.length === 0)
+      return { fields: { table: restrictingTable(request), undo: noTable + previous } }
+    const problem = wrongSetting(
+      'firewall_api_from',
+      `firewall_api_from would cut off current clients of the API: ${clients.join(', ')}`,
+      'Add them to the list',
+      { text: 'Or cut them off', repeat: true, options: { firewall_cut_clients: true } },
+    )
+    throw new ModuleFailure(withCode('firewall', problem))
+  },
+})
