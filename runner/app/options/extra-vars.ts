@@ -1,5 +1,6 @@
 import { homedir } from 'node:os'
 import { type Diagnostic, InputError, type Report } from '../../errors.js'
+import { type Compiled, RefusedValueError } from '../../expression/compiled.js'
 import { languageIn } from '../../expression/language.js'
 import { textsOf } from '../../expression/vault.js'
 import { type SourceFile, withholdValues } from '../../source.js'
@@ -29,16 +30,9 @@ export function withExtraVars<T extends Options>(options: T, files: Files): T {
   for (const [name, node] of new Map(entries.map(({ key, value }) => [key, value]))) {
     const hint = foreignVariableProblem(name)
     if (hint) report({ code: 'option', message: `-e: '${name}' is not a valid variable name`, hint })
-    if (!options.templateExtraVars && textsOf(node, 'unsafe').some(languageIn))
-      report({
-        code: 'option',
-        severity: 'warning',
-        message: `-e: the template in '${name}' is not evaluated and stays text`,
-        hint: 'add --template-extra-vars to evaluate it, or mark the YAML value !unsafe to keep the text',
-      })
-    const compiled = compileVariable(node, report, {
-      jinja: options.templateExtraVars ? 'inventory' : 'data',
-    })
+    const value = compileVariable(node, report, { jinja: options.templateExtraVars ? 'inventory' : 'data' })
+    const isUnevaluated = !options.templateExtraVars && textsOf(node, 'unsafe').some(languageIn)
+    const compiled = isUnevaluated ? refusedTemplate(name, value) : value
     vars.set(
       name,
       compiled.constant ? (compiled.constant.exact ?? compiled.constant.value) : new LazyValue(compiled),
@@ -52,6 +46,19 @@ export function withExtraVars<T extends Options>(options: T, files: Files): T {
       entries.filter(({ keySpan }) => keySpan.file.path !== commandLine).map(({ key }) => key),
     ),
     warnings: [...options.warnings, ...problems],
+  }
+}
+
+/** Neither the braces nor their evaluation is safe to assume, so the use of such a value fails. */
+function refusedTemplate(name: string, { constant, written }: Compiled): Compiled {
+  const message = `-e: the value of '${name}' has a template, which is not evaluated`
+  const hint = `add --template-extra-vars to evaluate it, or keep the text with -e '${name}: !unsafe TEXT'`
+  return {
+    names: new Set(),
+    written: constant?.value ?? written,
+    evaluate() {
+      throw new RefusedValueError(message, undefined, hint)
+    },
   }
 }
 

@@ -19,7 +19,6 @@ import { fingerprintOf } from '../resume/fingerprint.js'
 import { notify } from '../task/handlers.js'
 import { failedItem } from '../task/item.js'
 import { performMeta } from '../task/meta.js'
-import { cutOutputProblem, isCut } from '../task/registered.js'
 import { loopMessages, runTask, type TaskOutcome } from '../task/task.js'
 import type { TaskRun } from '../task/task-run.js'
 import { performInclude } from './include.js'
@@ -236,10 +235,8 @@ function concludeTask(
   }
 }
 
-function showWarnings({ emit }: Run, { action, register }: Task, { host, items }: HostTaskResult): void {
-  for (const text of items.flatMap(({ result }) =>
-    [result.warnings ?? [], register && isCut(result) ? cutOutputProblem : []].flat(),
-  ))
+function showWarnings({ emit }: Run, { action }: Task, { host, items }: HostTaskResult): void {
+  for (const text of items.flatMap(({ result }) => [result.warnings ?? []].flat()))
     if (typeof text === 'string')
       emit({ type: 'message', level: 'warning', text: `${host}: ${action.module.name}: ${text}` })
 }

@@ -37,21 +37,16 @@ export function registeredValue(context: TaskRun, outcome: ItemOutcome): unknown
   if (outcome.predicted && context.run.options.check && !('resultIsPlan' in task.action.module))
     return partlyKnown({ ...itemOf(task, outcome), ...flags }, title)
   const fields: Record<string, unknown> = { ...outcome.result, ...flags }
-  return isCut(fields) && dialectOf(task.span).hasAnsibleResults ? withoutCutOutput(fields, title) : fields
+  return fields.truncated === true && 'stdout_lines' in fields ? withoutCutOutput(fields, title) : fields
 }
 
-export const isCut = (result: ItemOutcome['result']): boolean =>
-  result.truncated === true && 'stdout_lines' in result
-
-export const cutOutputProblem = 'its output is too long, and was cut: write it to a file'
-
-/** Refuses to give cut output, because no playbook of Ansible reads `truncated`. */
+/** Refuses to give cut output, which would look complete. */
 function withoutCutOutput(fields: Readonly<Record<string, unknown>>, title: string): unknown {
   return new Proxy(fields, {
     get(target, key) {
       if (/^std(?:out|err)(?:_lines)?$/.test(String(key)))
         throw new RefusedValueError(
-          `${String(key)} of '${title}' cannot be read, because ${cutOutputProblem}`,
+          `${String(key)} of '${title}' cannot be read, because its output is too long, and was cut: write it to a file`,
         )
       return Reflect.get(target, key)
     },

@@ -1,32 +1,22 @@
 import { matchesList } from './config/pattern.js'
+import { certificateAlgorithm } from './keys/certificate.js'
 
 export type AlgorithmKind = keyof typeof supported
 
-/**
- * Applies an ssh_config algorithm list (`a,b`, `+a`, `-a` with wildcards, or `^a`) to the supported algorithms. If none
- * would remain, returns the defaults and sets `unmet`.
- */
-export function applyList(
-  kind: AlgorithmKind,
-  list: string | undefined,
-): { readonly names: string[]; readonly unmet: boolean } {
+/** Applies an ssh_config algorithm list (`a,b`, `+a`, `-a` or `^a`, with wildcards) to the supported algorithms. */
+export function applyList(kind: AlgorithmKind, list: string | undefined): string[] {
   const defaults: readonly string[] = supported[kind]
-  if (list === undefined) return { names: [...defaults], unmet: false }
+  if (list === undefined) return [...defaults]
   const sign = /^[-+^]/.exec(list)?.[0]
   const words = list.slice(sign ? 1 : 0).split(',')
-  const wanted = words.filter((name) => defaults.includes(name) || legacy[kind].includes(name))
-  if (sign === '-')
-    return orDefaults(
-      defaults.filter((name) => !matchesList(words, name)),
-      defaults,
-    )
-  if (sign === '+') return { names: [...new Set([...defaults, ...wanted])], unmet: false }
-  if (sign === '^') return { names: [...new Set([...wanted, ...defaults])], unmet: false }
-  return orDefaults(wanted, defaults)
-}
-
-function orDefaults(names: string[], defaults: readonly string[]): { names: string[]; unmet: boolean } {
-  return names.length > 0 ? { names, unmet: false } : { names: [...defaults], unmet: true }
+  if (sign === '-') return defaults.filter((name) => !matchesList(words, name))
+  const named = (word: string) =>
+    legacy[kind].includes(word) ? word : defaults.filter((name) => matchesList([word], name))
+  const wanted = [...new Set(words.flatMap(named))]
+  if (sign === '+') return [...new Set([...defaults, ...wanted])]
+  if (sign === '^') return [...new Set([...wanted, ...defaults])]
+  // A certificate is negotiated by the type of its key.
+  return wanted.length > 0 ? wanted : defaults.filter((name) => words.includes(certificateAlgorithm(name)))
 }
 
 /** The algorithms that ssh2 1.17.0 supports and OpenSSH offers by default. AES-GCM is first: it is fastest with hardware AES. */

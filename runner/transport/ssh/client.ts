@@ -99,7 +99,7 @@ export function handshake(
         timer.onReply()
         auth.handler(...args)
       },
-      algorithms: algorithmsFor(settings, check.knownTypes, options.warn),
+      algorithms: algorithmsFor(settings, check.knownTypes),
     } as unknown as ConnectConfig)
     skipHostKeyProofs(client)
     if (check.hasAuthority) enableHostCertificates(client, certificatesFor(settings))
@@ -150,19 +150,8 @@ function certificatesFor({ algorithms: { hostkeyalgorithms: list } }: Settings):
 }
 
 /** Selects the algorithms. By default, key types in known_hosts come first, or a known host could present an unknown key. */
-function algorithmsFor(
-  settings: Settings,
-  knownTypes: readonly string[],
-  warn: (text: string) => void,
-): Record<string, string[]> {
-  const selectAlgorithms = (kind: keyof Settings['algorithms']): string[] => {
-    const { names, unmet } = applyList(kind, settings.algorithms[kind])
-    if (unmet)
-      warn(
-        `${settings.alias}: no algorithm of ${kind} ${settings.algorithms[kind]} is supported; using the defaults`,
-      )
-    return names
-  }
+function algorithmsFor(settings: Settings, knownTypes: readonly string[]): Record<string, string[]> {
+  const selectAlgorithms = (kind: keyof Settings['algorithms']) => applyList(kind, settings.algorithms[kind])
   const hostKeys = selectAlgorithms('hostkeyalgorithms')
   const configured = settings.algorithms.hostkeyalgorithms
   return {

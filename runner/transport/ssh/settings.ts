@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import type { ConfigLine, HostKeyPolicy, Target } from '../transport.js'
-import type { AlgorithmKind } from './algorithms.js'
+import { type ConfigLine, ConnectError, type HostKeyPolicy, type Target } from '../transport.js'
+import { type AlgorithmKind, applyList } from './algorithms.js'
 import { evaluateConfig } from './config/evaluate.js'
 import { toFlag, toPolicy, toSeconds } from './config/keywords.js'
 import { type ConfigContext, hostNameOf, type Values } from './config/state.js'
@@ -63,6 +63,14 @@ export function resolveSettings(target: Target, context: ConfigContext): Setting
   const values = evaluateConfig(target.address, given, target.configFile, context)
   const firstValue = (keyword: string): string | undefined => values.get(keyword)?.[0]
   const flag = (keyword: string): boolean | undefined => toFlag(firstValue(keyword) ?? '')
+  const algorithms = (kind: AlgorithmKind): string | undefined => {
+    if (applyList(kind, firstValue(kind)).length > 0) return firstValue(kind)
+    throw new ConnectError(
+      'config',
+      `tsplay supports no algorithm of ${kind} ${firstValue(kind)}`,
+      `add one of ${applyList(kind, undefined).join(', ')}`,
+    )
+  }
   const beforeUser: TokenSource = {
     ...context,
     alias: target.address,
@@ -95,10 +103,10 @@ export function resolveSettings(target: Target, context: ConfigContext): Setting
       !target.demandsKnownKey,
     acceptedHostKeys: target.acceptedHostKeys,
     algorithms: {
-      hostkeyalgorithms: firstValue('hostkeyalgorithms'),
-      ciphers: firstValue('ciphers'),
-      kexalgorithms: firstValue('kexalgorithms'),
-      macs: firstValue('macs'),
+      hostkeyalgorithms: algorithms('hostkeyalgorithms'),
+      ciphers: algorithms('ciphers'),
+      kexalgorithms: algorithms('kexalgorithms'),
+      macs: algorithms('macs'),
     },
     ...timing(firstValue, target.connectTimeoutMs),
     family:

@@ -143,16 +143,12 @@ Match all
     const config = `Colour red
 IgnoreUnknown Shap*
 Shape round
-KnownHostsCommand /bin/false
-KexAlgorithms mlkem768x25519-sha256
 Host web
   HostName ${jumpHost.address}
 ${common}`
     for (let times = 0; times < 2; times++) await connect('web', config, {}, transport)
     expect(warnings.map((text) => text.replace(/^.*config:/, ''))).toEqual([
       '1: unknown ssh_config keyword colour was ignored',
-      '4: knownhostscommand is not supported and was ignored',
-      expect.stringMatching(/^web: no algorithm of kexalgorithms mlkem768x25519-sha256 is supported/),
     ])
     expect(await failure(connect('web', 'Match host web colour red\n'))).toMatchObject({
       code: 'config',

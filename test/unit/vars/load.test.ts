@@ -80,14 +80,29 @@ it('decrypts a vault value from an inventory program', async () => {
 })
 
 it.each([
-  [['-e', 'token=a{{own}}'], 'a{{own}} 8', true],
-  [['-e', 'token: !unsafe a{{own}}'], 'a{{own}} 8', false],
-  [['-e', 'token=a{{own}}', '--template-extra-vars'], 'a1 2', false],
-  [['-e', '{"token": "a<%= own %>"}', '--template-extra-vars'], 'a1 2', false],
-])('evaluates the extra variables %j to %j', async (args, value, warns) => {
-  const ran = await play(site(), { args })
-  expect(ran.messages).toEqual([`h1: ${value}`])
-  expect(ran.stderr.includes('--template-extra-vars')).toBe(warns)
+  [['-e', 'token: !unsafe a{{own}}'], 'a{{own}} 8'],
+  [['-e', 'token=a', '-e', 'unused={{own}}'], 'a 1'],
+  [['-e', 'token=a{{own}}', '--template-extra-vars'], 'a1 2'],
+  [['-e', '{"token": "a<%= own %>"}', '--template-extra-vars'], 'a1 2'],
+])('evaluates the extra variables %j to %j', async (args, value) => {
+  expect((await play(site(), { args })).messages).toEqual([`h1: ${value}`])
+})
+
+it.each(['token=a{{own}}', 'token: [a, "<%= own %>"]'])(
+  'refuses to use the template of -e %s',
+  async (given) => {
+    const ran = await play(site(), { args: ['-e', given] })
+    expect([ran.exitCode, ran.messages]).toEqual([2, []])
+    expect(ran.stdout).toContain('--template-extra-vars')
+  },
+)
+
+it('gives no default for a template of -e', async () => {
+  const tasks = `[{ debug: { msg: "{{ lookup('vars', 'to' ~ 'ken') | default('none') }}" } }]`
+  const ran = await play(`- { hosts: all, gather_facts: false, tasks: ${tasks} }`, {
+    args: ['-e', 'token={{a}}'],
+  })
+  expect([ran.exitCode, ran.messages]).toEqual([2, []])
 })
 
 it.each([

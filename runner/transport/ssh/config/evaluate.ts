@@ -1,3 +1,4 @@
+import { isIP } from 'node:net'
 import { join } from 'node:path'
 import { type ConfigLine, ConnectError } from '../../transport.js'
 import { classifyKeyword, toFlag, valueProblem } from './keywords.js'
@@ -24,6 +25,7 @@ export function evaluateConfig(
     context,
     alias,
     values: new Map(),
+    missed: new Map(),
     host: alias,
     final: false,
     wantsFinal: false,
@@ -36,11 +38,40 @@ export function evaluateConfig(
     if (file === undefined) walk(state, '/etc/ssh/ssh_config', '/etc/ssh', 0)
   }
   readAll()
-  if (!state.wantsFinal) return state.values
-  state.final = true
-  state.host = hostNameOf(state)
-  readAll()
+  if (state.wantsFinal) {
+    state.final = true
+    state.host = hostNameOf(state)
+    readAll()
+  }
+  refuseMissed(state)
   return state.values
+}
+
+/** Refuses a host that ssh would not connect to, or would reach or verify in another way. */
+function refuseMissed(state: Evaluation): void {
+  const { missed, values } = state
+  const name = hostNameOf(state)
+  const maxDots = Number(missed.get('canonicalizemaxdots')?.words[0] ?? 1)
+  const applies = {
+    refuseconnection: true,
+    bindinterface: true,
+    knownhostscommand: true,
+    proxyusefdpass: (values.get('proxycommand')?.[0] ?? 'none').toLowerCase() !== 'none',
+    canonicalizehostname:
+      missed.has('canonicaldomains') && !isIP(name) && name.split('.').length - 1 <= maxDots,
+  }
+  for (const { keyword, words, place } of missed.values()) {
+    const isOff = toFlag(words[0] ?? '') === false || words[0]?.toLowerCase() === 'none'
+    if (isOff || !applies[keyword as keyof typeof applies]) continue
+    if (keyword === 'refuseconnection')
+      throw new ConnectError('config', `${place}: RefuseConnection: ${words.join(' ')}`)
+    const off = /^(proxyusefdpass|canonicalizehostname)$/.test(keyword) ? 'no' : 'none'
+    throw new ConnectError(
+      'config',
+      `${place}: ${keyword} is not supported`,
+      `set it to ${off} for this host earlier in ~/.ssh/config, or name another file with ansible_ssh_common_args: -F FILE`,
+    )
+  }
 }
 
 const expandHome = (path: string, home: string): string =>
@@ -93,9 +124,8 @@ function isProxyAlreadySet(values: Values, keyword: string): boolean {
 }
 
 function report(state: Evaluation, line: ConfigLine, kind: 'ignorable' | 'missed' | 'unknown'): void {
-  const { keyword, words, place } = line
-  if (kind === 'missed' && toFlag(words[0] ?? '') !== false && words[0]?.toLowerCase() !== 'none')
-    state.context.warn(`${place}: ${keyword} is not supported and was ignored`)
+  const { keyword, place } = line
+  if (kind === 'missed' && !state.missed.has(keyword)) state.missed.set(keyword, line)
   const ignored = (state.values.get('ignoreunknown') ?? []).flatMap((word) => word.toLowerCase().split(','))
   if (kind === 'unknown' && !matchesList(ignored, keyword))
     state.context.warn(`${place}: unknown ssh_config keyword ${keyword} was ignored`)

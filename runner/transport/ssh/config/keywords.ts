@@ -64,7 +64,7 @@ const aliases: Readonly<Record<string, string>> = {
 
 /** Keywords that are ignored silently, because they do not affect running scripts or only tune OpenSSH itself. */
 const ignorable = new Set(
-  `addkeystoagent casignaturealgorithms checkhostip clearallforwardings compression controlmaster
+  `addkeystoagent casignaturealgorithms channeltimeout checkhostip clearallforwardings compression controlmaster
   controlpath controlpersist dynamicforward enableescapecommandline enablesshkeysign escapechar exitonforwardfailure
   fingerprinthash forkafterauthentication forwardx11 forwardx11timeout forwardx11trusted gatewayports
   cipher compressionlevel gssapiauthentication gssapiclientidentity gssapidelegatecredentials gssapikexalgorithms gssapikeyexchange gssapirenewalforcesrekey
@@ -79,10 +79,10 @@ const ignorable = new Set(
   ),
 )
 
-/** Unsupported keywords that affect routing or trust. They are ignored with a warning. */
+/** Unsupported keywords that affect routing or trust. A host that they apply to is not connected. */
 const unsupported = new Set(
   `bindinterface canonicaldomains canonicalizefallbacklocal canonicalizehostname canonicalizemaxdots
-  canonicalizepermittedcnames channeltimeout knownhostscommand proxyusefdpass refuseconnection`.split(/\s+/),
+  canonicalizepermittedcnames knownhostscommand proxyusefdpass refuseconnection`.split(/\s+/),
 )
 
 /** Classifies a keyword as `honoured`, `ignorable` (safe to skip), `missed` (valid in ssh but unsupported) or `unknown`. */

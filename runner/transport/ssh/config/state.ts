@@ -1,3 +1,4 @@
+import type { ConfigLine } from '../../transport.js'
 import type { ConfigFiles } from './files.js'
 
 /** The resolved ssh_config of one host: the arguments of each keyword. identityfile and certificatefile accumulate. */
@@ -19,6 +20,8 @@ export interface Evaluation {
   readonly context: ConfigContext
   readonly alias: string
   readonly values: Map<string, readonly string[]>
+  /** The first line of each keyword that tsplay does not support. */
+  readonly missed: Map<string, ConfigLine>
   /** The name matched against `Host` patterns: the alias, or the HostName in the final pass. */
   host: string
   final: boolean

@@ -7,7 +7,7 @@ import { play, temporaryFolder } from '../../../support/playbook.js'
 const site = (...tasks: readonly string[]): string =>
   `# tsplay: jinja\n- hosts: web\n  gather_facts: false\n  tasks:\n${tasks.map((task) => `    - ${task}\n`).join('')}`
 
-it('warns of cut output, and refuses to give it to a task', async () => {
+it('refuses to give cut output to a task', async () => {
   const ran = await play(
     site(
       `{ shell: "printf %11000000s x", register: r }`,
@@ -16,8 +16,18 @@ it('warns of cut output, and refuses to give it to a task', async () => {
     ),
   )
   expect([ran.messages, ran.exitCode]).toEqual([['h1: 0 True'], 2])
-  expect(ran.stdout.includes('shell: its output is too long')).toBe(true)
   expect(ran.stdout.includes("stdout_lines of 'shell' cannot be read")).toBe(true)
+})
+
+it('refuses cut output in JavaScript too', async () => {
+  const dir = temporaryFolder()
+  const tasks = site(
+    `{ shell: "printf %11000000s x", register: r }`,
+    'debug: { msg: <%= r.truncated %> }',
+    `copy: { content: <%= r.stdout %>, dest: ${dir}/copy }`,
+  )
+  const ran = await play(tasks.replace('jinja', 'javascript'))
+  expect([ran.messages, ran.exitCode, readdirSync(dir)]).toEqual([['h1: true'], 2, []])
 })
 
 it('names the changes that --check has made', async () => {

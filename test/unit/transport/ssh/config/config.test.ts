@@ -208,8 +208,26 @@ describe('ssh_config', () => {
     ['Match colour red\n', /:1: Match colour is not supported/],
     ['Match host\n', /:1: Match host has no value/],
     ['Host\n', /:1: host has no value/],
+    ['Host web\n  RefuseConnection "it has moved"\n', /:2: RefuseConnection: it has moved/],
+    ['BindInterface wg0\n', /:1: bindinterface is not supported/],
+    ['KnownHostsCommand /bin/keys\n', /:1: knownhostscommand is not supported/],
+    ['ProxyUseFdpass yes\nProxyCommand nc -F %h %p\n', /:1: proxyusefdpass is not supported/],
+    ['CanonicalizeHostname yes\nCanonicalDomains example.com\n', /:1: canonicalizehostname is not/],
+    ['KexAlgorithms mlkem768x25519-sha256\n', /no algorithm of kexalgorithms mlkem/],
+    ['Ciphers -*\n', /no algorithm of ciphers/],
   ])('rejects %j', (config, message) => {
     expect(() => resolve(config)).toThrow(message)
+  })
+
+  it.each([
+    'Host other\n  RefuseConnection gone\n',
+    'Host web\n  KnownHostsCommand none\nHost *\n  KnownHostsCommand /bin/keys\n',
+    'CanonicalizeHostname yes\nCanonicalDomains example.com\nHostName 192.0.2.1\n',
+    'ProxyUseFdpass yes\nChannelTimeout session=5m\n',
+    'HostKeyAlgorithms ssh-ed25519*\n',
+    'HostKeyAlgorithms ssh-ed25519-cert-v01@openssh.com\n',
+  ])('accepts %j, which tsplay can follow', (config) => {
+    expect(resolve(config).warnings).toEqual([])
   })
 
   it('does not run Match exec if an earlier criterion fails', () => {
