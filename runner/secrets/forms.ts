@@ -14,39 +14,60 @@ export function piecesOf(secret: string): string[] {
   return [secret, ...lines.filter((line) => line.length >= minLength && !pemBorder.test(line))]
 }
 
-/** Returns a text's encodings: plain, base64, hex, URL, JSON and shell-quoted. This prevents leaks like CVE-2018-16876. */
-export function formsOf(text: string): Form[] {
-  const bytes = Buffer.from(text, 'utf8')
+/** A group of encodings. A text can contain one of their forms only if it matches `sign`. */
+export interface Encodings {
+  readonly sign: RegExp
+  formsOf(text: string): Form[]
+}
+
+/** Returns the distinct forms that differ from the plain text. */
+const others = (plain: string, texts: readonly string[]): Form[] =>
+  [...new Set(texts)].flatMap((text) => (text === plain ? [] : { text }))
+
+function quotedForms(text: string): Form[] {
   const json = JSON.stringify(text).slice(1, -1)
-  const hex = bytes.toString('hex')
-  // Use the UTF-8 round trip, because URL encoding throws on a lone surrogate.
-  const wellFormed = bytes.toString('utf8')
-  // Jinja's urlencode also escapes these characters, and keeps the slashes of a text.
-  const strict = encodeURIComponent(wellFormed).replace(
-    /[!'()*]/g,
-    (c) => `%${c.charCodeAt(0).toString(16).toUpperCase()}`,
-  )
-  const url = [
-    strict,
-    strict.replaceAll('%2F', '/'),
-    strict.replaceAll('%20', '+'),
-    encodeURIComponent(wellFormed),
-    encodeURI(wellFormed),
-    new URLSearchParams([['', wellFormed]]).toString().slice(1),
-  ]
-  const written = [
-    text,
+  return others(text, [
     json,
     json.replace(/[\u0080-\uffff]/g, (c) => `\\u${c.charCodeAt(0).toString(16).padStart(4, '0')}`),
     text.replaceAll("'", "'\\''"),
     text.replaceAll("'", `'"'"'`),
-    hex,
-    hex.toUpperCase(),
-    ...url,
-    ...url.map((form) => form.replace(/%[0-9A-F]{2}/g, (code) => code.toLowerCase())),
-  ]
-  return [...[...new Set(written)].map((form) => ({ text: form })), ...base64Forms(bytes)]
+  ])
 }
+
+function hexForms(text: string): Form[] {
+  const hex = Buffer.from(text, 'utf8').toString('hex')
+  return [{ text: hex }, { text: hex.toUpperCase() }]
+}
+
+function urlForms(text: string): Form[] {
+  // Use the UTF-8 round trip, because URL encoding throws on a lone surrogate.
+  const wellFormed = Buffer.from(text, 'utf8').toString('utf8')
+  const component = encodeURIComponent(wellFormed)
+  // Jinja's urlencode also escapes these characters, and keeps the slashes of a text.
+  const strict = component.replace(/[!'()*]/g, (c) => `%${c.charCodeAt(0).toString(16).toUpperCase()}`)
+  const url = [
+    strict,
+    strict.replaceAll('%2F', '/'),
+    strict.replaceAll('%20', '+'),
+    component,
+    encodeURI(wellFormed),
+    new URLSearchParams([['', wellFormed]]).toString().slice(1),
+  ]
+  const lower = url.map((form) => form.replace(/%(?:[A-F].|\d[A-F])/g, (code) => code.toLowerCase()))
+  return others(text, [...url, ...lower])
+}
+
+/** The encodings that are masked: plain, JSON and shell-quoted, hex, URL and base64. This prevents leaks like CVE-2018-16876. */
+export const encodings: readonly Encodings[] = [
+  { sign: /^/, formsOf: (text) => [{ text }] },
+  { sign: /\\|'"'/, formsOf: quotedForms },
+  { sign: /[0-9a-f]{8}/i, formsOf: hexForms },
+  { sign: /[%+]/, formsOf: urlForms },
+  { sign: /[\w+/-]{4}/, formsOf: base64Forms },
+]
+
+/** Returns a text in all encodings. */
+export const formsOf = (text: string): Form[] => encodings.flatMap((each) => each.formsOf(text))
 
 /** The line lengths at which `base64` and `openssl base64` wrap their output. */
 const lineLengths = [76, 64]
@@ -55,23 +76,21 @@ const lineLengths = [76, 64]
  * Returns the base64 forms of a secret inside a longer text, such as `user:password`. Base64 encodes three bytes as four
  * characters, so there are three possible alignments. `edges` marks the end characters that also encode neighbouring bytes.
  */
-function base64Forms(bytes: Buffer): Form[] {
-  const alignments = [0, 1, 2].map((offset): Form => {
-    const encoded = Buffer.concat([Buffer.alloc(offset), bytes]).toString('base64')
-    const first = offset === 0 ? 0 : offset + 1
-    const bits = 8 * (offset + bytes.length)
-    return {
-      text: encoded.slice(first, Math.floor(bits / 6)),
-      edges: [offset === 0 ? 0 : 1, bits % 6 === 0 ? 0 : 1],
-    }
-  })
-  const lines = lineLengths
-    .filter((length) => alignments[0]!.text.length > length)
-    .flatMap((length) => alignments[0]!.text.match(new RegExp(`.{1,${length}}`, 'g')) ?? [])
-  const all = [...alignments, ...lines.map((text): Form => ({ text }))]
-  const forUrls = all.map((form) => ({
-    ...form,
-    text: form.text.replaceAll('+', '-').replaceAll('/', '_'),
-  }))
-  return [...all, ...forUrls]
+function base64Forms(secret: string): Form[] {
+  const padded = Buffer.from(`\0\0${secret}`, 'utf8')
+  const forms: Form[] = []
+  for (let offset = 0; offset < 3; offset++) {
+    const bits = 8 * (offset + padded.length - 2)
+    const text = padded
+      .toString('base64', 2 - offset)
+      .slice(offset === 0 ? 0 : offset + 1, Math.floor(bits / 6))
+    forms.push({ text, edges: [offset === 0 ? 0 : 1, bits % 6 === 0 ? 0 : 1] })
+  }
+  const whole = forms[0]!.text
+  for (const length of lineLengths)
+    if (whole.length > length)
+      for (let at = 0; at < whole.length; at += length) forms.push({ text: whole.slice(at, at + length) })
+  for (const form of forms.filter(({ text }) => /[+/]/.test(text)))
+    forms.push({ ...form, text: form.text.replaceAll('+', '-').replaceAll('/', '_') })
+  return forms
 }

@@ -11,37 +11,72 @@ const base64Character = /[A-Za-z0-9+/=_-]/
 
 /** Finds any number of texts in a single pass over the input. */
 export interface Matcher {
-  add(form: Form): void
+  /** Of two forms with the same text, the one with the lower rank counts, or else the first. */
+  add(form: Form, rank: number): void
   replace(input: string, replacement: string): string
 }
 
+interface Entry {
+  readonly form: Form
+  readonly rank: number
+}
+
+/** A node of a trie, for the texts with a common beginning. It sorts them into its children only when a search reaches it. */
+interface Branch {
+  unsorted: Entry[]
+  /** The text that ends here. */
+  whole?: Entry
+  children?: Map<number, Branch>
+}
+
+/** The number of texts that a search compares one by one. */
+const maxCompared = 8
+
+const better = (known: Entry | undefined, other: Entry): Entry =>
+  !known || (other.form.text.length - known.form.text.length || known.rank - other.rank) > 0 ? other : known
+
+function addTo(branches: Map<number, Branch>, key: number, entry: Entry): void {
+  const branch = branches.get(key)
+  if (branch) branch.unsorted.push(entry)
+  else branches.set(key, { unsorted: [entry] })
+}
+
+function split(branch: Branch, depth: number): void {
+  branch.children ??= new Map()
+  for (const entry of branch.unsorted)
+    if (entry.form.text.length === depth) branch.whole = better(branch.whole, entry)
+    else addTo(branch.children, entry.form.text.charCodeAt(depth), entry)
+  branch.unsorted = []
+}
+
+/** Returns the longest text that the input has at a position. */
+function formAt(root: Branch, input: string, start: number): Form | undefined {
+  let found: Entry | undefined
+  for (let branch: Branch | undefined = root, depth = 0; branch; depth++) {
+    if (branch.unsorted.length > (branch.children ? 0 : maxCompared)) split(branch, depth)
+    if (branch.whole) found = branch.whole
+    for (const entry of branch.unsorted)
+      if (input.startsWith(entry.form.text, start)) found = better(found, entry)
+    branch = branch.children?.get(input.charCodeAt(start + depth))
+  }
+  return found?.form
+}
+
 /**
- * Creates a matcher that indexes texts by their first four characters. A table of their rolling hashes rules out almost every
- * input position without a map lookup.
+ * Creates a matcher that indexes texts by the rolling hash of their first four characters. A table of these hashes rules out
+ * almost every input position without a map lookup.
  */
 export function createMatcher(): Matcher {
-  const byStart = new Map<string, Form[]>()
+  const byHash = new Map<number, Branch>()
   const hashes = new Uint8Array(0x10000)
 
-  const formAt = (input: string, start: number): Form | undefined =>
-    byStart
-      .get(input.slice(start, start + minSecretLength))
-      ?.find(({ text }) => input.startsWith(text, start))
-
   return {
-    add(form) {
+    add(form, rank) {
       if (form.text.length < minSecretLength) return
-      const key = form.text.slice(0, minSecretLength)
-      const forms = byStart.get(key) ?? []
-      if (forms.some(({ text }) => text === form.text)) return
-      // Sort longest first, so that the longest match is replaced if two texts share a prefix.
-      byStart.set(
-        key,
-        [...forms, form].sort((a, b) => b.text.length - a.text.length),
-      )
       let hash = 0
       for (let at = 0; at < minSecretLength; at++) hash = next(hash, form.text.charCodeAt(at))
       hashes[hash] = 1
+      addTo(byHash, hash, { form, rank })
     },
     replace(input, replacement) {
       let output = ''
@@ -51,7 +86,7 @@ export function createMatcher(): Matcher {
         hash = next(hash, input.charCodeAt(at))
         const start = at - minSecretLength + 1
         if (hashes[hash] === 0 || start < done) continue
-        const form = formAt(input, start)
+        const form = formAt(byHash.get(hash)!, input, start)
         if (!form) continue
         const end = start + form.text.length
         const [before, after] = form.edges ?? [0, 0]

@@ -1,4 +1,4 @@
-import { formsOf, piecesOf } from './forms.js'
+import { encodings, piecesOf } from './forms.js'
 import { createMatcher, minSecretLength } from './matcher.js'
 import { partsOfOutput } from './output-parts.js'
 import { Secret } from './secret.js'
@@ -26,13 +26,17 @@ const commonWords = ['true', 'false', 'none', 'null', 'changed', 'unchanged', 'a
 export function createRedactor(names: Iterable<string> = []): Redactor {
   const matcher = createMatcher()
   const known = new Set<string>()
+  /** The secrets and their lines, in the order of their arrival, and how many of them the matcher has in each encoding. */
+  const pieces: string[] = []
+  const knownPieces = new Set<string>()
+  const encoded = encodings.map(() => 0)
   /** The cache of texts that contain no known secret. The same field names and results are checked repeatedly. */
   const secretFreeTexts = new Set<string>()
   let cachedChars = 0
   const neverRedacted = new Set([...commonWords, ...names])
 
   const clearCache = (): void => {
-    secretFreeTexts.clear()
+    if (secretFreeTexts.size > 0) secretFreeTexts.clear()
     cachedChars = 0
   }
 
@@ -40,7 +44,18 @@ export function createRedactor(names: Iterable<string> = []): Redactor {
     if (text.length < minSecretLength || known.has(text)) return
     known.add(text)
     clearCache()
-    for (const piece of piecesOf(text)) for (const form of formsOf(piece)) matcher.add(form)
+    for (const piece of text.includes('\n') ? piecesOf(text) : [text])
+      if (knownPieces.size < knownPieces.add(piece).size) pieces.push(piece)
+  }
+
+  /** A hidden output has many lines, so an encoding is computed only when a text may contain it. */
+  const encodeFor = (input: string): void => {
+    encodings.forEach(({ sign, formsOf }, kind) => {
+      if (encoded[kind] === pieces.length || !sign.test(input)) return
+      for (let at = encoded[kind]!; at < pieces.length; at++)
+        for (const form of formsOf(pieces[at]!)) matcher.add(form, at * encodings.length + kind)
+      encoded[kind] = pieces.length
+    })
   }
 
   const add = (value: unknown): void => {
@@ -54,6 +69,7 @@ export function createRedactor(names: Iterable<string> = []): Redactor {
 
   const text = (input: string): string => {
     if (known.size === 0 || secretFreeTexts.has(input)) return input
+    encodeFor(input)
     const shown = matcher.replace(input, mask)
     if (shown !== input) return shown
     cachedChars += input.length

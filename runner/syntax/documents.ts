@@ -47,6 +47,14 @@ const maxTokens = 15_000_000
 /** The maximum number of errors kept per document. One stray bracket can cause an error on everything after it. */
 const maxErrors = 1000
 
+/** Counts with the lexer alone, which keeps nothing in memory. A character gives at most a token and two markers. */
+function hasMoreTokens(text: string, limit: number): boolean {
+  if (3 * text.length + 3 <= limit) return false
+  let count = 0
+  for (const _ of lenientLexer().lex(text)) if (++count > limit) return true
+  return false
+}
+
 /** Parses all documents like `parseAllDocuments` from `yaml`, but allows any indentation inside quotes and brackets. */
 export function parseDocuments(text: string, options: Options, tokenLimit = maxTokens): Document.Parsed[] {
   const tooLong = (limit: string): Document.Parsed[] => {
@@ -55,17 +63,13 @@ export function parseDocuments(text: string, options: Options, tokenLimit = maxT
     return [document]
   }
   if (text.length > maxLength) return tooLong(`${maxLength / 1_000_000} MB`)
-  const [lexer, parser] = [lenientLexer(), new Parser()]
-  let count = 0
+  if (hasMoreTokens(text, tokenLimit)) return tooLong(`${tokenLimit} tokens`)
+  const parser = new Parser()
   function* tokens() {
-    for (const lexeme of lexer.lex(text)) {
-      if (++count > tokenLimit) return
-      yield* parser.next(lexeme)
-    }
+    for (const lexeme of lenientLexer().lex(text)) yield* parser.next(lexeme)
     yield* parser.end()
   }
   const documents = [...new Composer(options).compose(tokens())]
-  if (count > tokenLimit) return tooLong(`${tokenLimit} tokens`)
   for (const { errors } of documents) errors.splice(maxErrors)
   return documents
 }

@@ -1,7 +1,8 @@
 import { chmodSync } from 'node:fs'
 import { join } from 'node:path'
 import { Readable } from 'node:stream'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { Parser } from 'yaml'
 import { readConfig } from '../../runner/app/options/ansible-config.js'
 import { EvaluationError } from '../../runner/expression/index.js'
 import { compileJinjaFile } from '../../runner/expression/jinja/compile.js'
@@ -155,6 +156,15 @@ describe('input at and beyond a limit', () => {
       'more YAML tokens than the limit',
       () => parseDocuments('[a, b, c]', {}, 5).flatMap(({ errors }) => errors.map(({ message }) => message)),
       ['this is too long: YAML may have 5 tokens'],
+    ],
+    [
+      'more YAML tokens than the limit, before it parses one',
+      () => {
+        const next = vi.spyOn(Parser.prototype, 'next')
+        onTestFinished(() => next.mockRestore())
+        return [parseDocuments('[a, b, c]', {}, 5)[0]!.errors.length, next.mock.calls.length]
+      },
+      [1, 0],
     ],
     ['11 MB of YAML', () => read(`a: '${'x'.repeat(11_000_000)}'\n`).messages, []],
     ['20,000 levels of YAML', () => read(`a: ${nested(20_000, '[', ']')}\n`).messages.length, 1],

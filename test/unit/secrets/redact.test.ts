@@ -1,6 +1,8 @@
 import { inspect } from 'node:util'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { formsOf, piecesOf } from '../../../runner/secrets/forms.js'
+import type { Form } from '../../../runner/secrets/matcher.js'
 import { createRedactor } from '../../../runner/secrets/redact.js'
 import { Secret } from '../../../runner/secrets/secret.js'
 
@@ -147,5 +149,59 @@ describe('redaction', () => {
       [`${secret}`, JSON.stringify({ secret }), inspect(secret), inspect({ a: [secret] })].join(),
     ).not.toContain('hunter22')
     expect(secret.reveal()).toBe('hunter22')
+  })
+})
+
+/** Masks by trying every form at every position: the longest wins, and of equal ones the first. */
+function plainlyMasked(secrets: readonly string[], input: string): string {
+  const forms = secrets
+    .map((secret) => secret.trim())
+    .filter((secret) => secret.length >= 4)
+    .flatMap(piecesOf)
+    .flatMap(formsOf)
+    .filter(({ text }) => text.length >= 4)
+    .sort((a, b) => b.text.length - a.text.length)
+  const edge = (at: number, count = 0) => (count > 0 && /[\w+/=-]/.test(input[at] ?? '') ? 1 : 0)
+  let [output, done] = ['', 0]
+  for (let at = 0; at < input.length; at = Math.max(at + 1, done)) {
+    const form: Form | undefined = forms.find(({ text }) => input.startsWith(text, at))
+    if (!form) continue
+    output += `${input.slice(done, Math.max(done, at - edge(at - 1, form.edges?.[0])))}***`
+    done = at + form.text.length + edge(at + form.text.length, form.edges?.[1])
+  }
+  return output + input.slice(done)
+}
+
+describe('many similar secrets', () => {
+  it('are masked as by a plain search, also if they arrive between the texts', () => {
+    const tail = fc.string({ unit: fc.constantFrom(...`aab0 '"\\/?é\n`), maxLength: 12 })
+    const secret = fc
+      .tuple(fc.constantFrom('aaaa', 'same start ', 'YWFh'), tail)
+      .map((parts) => parts.join(''))
+    const round = fc.tuple(
+      fc.array(secret, { minLength: 1, maxLength: 25 }),
+      fc.array(fc.tuple(fc.nat(), tail), { maxLength: 3 }),
+    )
+    fc.assert(
+      fc.property(fc.array(round, { maxLength: 4 }), (rounds) => {
+        const redactor = createRedactor()
+        const known: string[] = []
+        for (const [secrets, picks] of rounds) {
+          redactor.add(secrets)
+          known.push(...secrets)
+          const forms = known.flatMap(formsOf)
+          const input = picks.map(([at, after]) => forms[at % forms.length]!.text + after).join('')
+          expect(redactor.text(input)).toBe(plainlyMasked(known, input))
+        }
+      }),
+    )
+  })
+
+  it('are each masked in a long output', () => {
+    const lines = Array.from({ length: 50_000 }, (_, at) => `INSERT INTO t VALUES (${at});`)
+    const redactor = createRedactor()
+    redactor.addOutput(lines.join('\n'))
+    expect(redactor.text(lines.toReversed().join(' '))).toBe(lines.map(() => '***').join(' '))
+    expect(redactor.text(Buffer.from(lines[777]!).toString('hex'))).toBe('***')
   })
 })
