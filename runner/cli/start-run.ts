@@ -1,3 +1,4 @@
+import { setDefaultAutoSelectFamilyAttemptTimeout } from 'node:net'
 import { journalFolder } from '../app/options/journal-folder.js'
 import type { AppOptions } from '../app/options/options.js'
 import type { CommandForm } from '../app/spelling.js'
@@ -34,6 +35,8 @@ export async function startRun(
   argv?: readonly string[],
 ): Promise<number> {
   for (const note of notes) process.stderr.write(`${note}\n`)
+  // This is for downloads and the other requests of the controller.
+  setDefaultAutoSelectFamilyAttemptTimeout((await import('../transport/ssh/tcp.js')).addressTimeoutMs)
   const { runApp } = await import('../app/run.js')
   const { listenForInterrupts } = await import('./interrupts.js')
   return runApp(options, {

@@ -3,6 +3,9 @@ import { ConnectError } from '../transport.js'
 import { connectError, type RawError } from './errors.js'
 import type { Settings } from './settings.js'
 
+/** How long one of a name's addresses may take. Node.js gives it up after 250 ms, which is less than a slow link needs. */
+export const addressTimeoutMs = 3500
+
 /** Sends consecutive writes with one system call. ssh2 writes the length, the data and the tag of each packet separately. */
 function combineWrites(socket: Socket): Socket {
   const { write } = socket
@@ -22,8 +25,15 @@ function combineWrites(socket: Socket): Socket {
  */
 export function openTcp(settings: Settings, timeoutMs: number, signal?: AbortSignal): Promise<Socket> {
   const { address, port, family, bindAddress } = settings
+  const autoSelectFamilyAttemptTimeout = Math.ceil(Math.min(addressTimeoutMs, Math.max(timeoutMs / 2, 10)))
   return new Promise((resolve, reject) => {
-    const options: TcpNetConnectOpts = { host: address, port, noDelay: true, family }
+    const options: TcpNetConnectOpts = {
+      host: address,
+      port,
+      noDelay: true,
+      family,
+      autoSelectFamilyAttemptTimeout,
+    }
     const socket = connect(bindAddress === undefined ? options : { ...options, localAddress: bindAddress })
     const settle = (error?: RawError): void => {
       clearTimeout(timer)
