@@ -1,18 +1,18 @@
 #!/usr/bin/env node
 import { exitWith } from './cli/exit.js'
-import { ignoreClosedPipes } from './cli/pipes.js'
+import { watchOutput } from './cli/pipes.js'
 import { readVersion } from './version.js'
 
 /** Handles `--version` without loading the rest of the program. */
 async function start(argv: readonly string[]): Promise<void> {
   if (argv.length === 1 && argv[0] === '--version') {
     process.stdout.write(`tsplay ${readVersion()}\n`)
-    return
+    return exitWith(0)
   }
   const { main } = await import('./cli/main.js')
   await exitWith(await main(argv))
 }
 
-ignoreClosedPipes()
+watchOutput()
 // This is the only place that reads process.argv.
 void start(process.argv.slice(2))

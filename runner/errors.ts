@@ -136,3 +136,14 @@ export function editDistance(a: string, b: string): number {
 export function usage(message: string, hint?: string): InputError {
   return new InputError([{ code: 'option', message, hint }])
 }
+
+/** Whether the controller's operating system has refused a call, for example on a full disk. That is no bug. */
+export const isSystemError = (error: unknown): error is NodeJS.ErrnoException =>
+  error instanceof Error && 'syscall' in error && 'errno' in error
+
+/** Returns the cause in the message of a system error, such as `no space left on device`. */
+export const systemReason = ({ message }: Error): string => /^E[A-Z]+: ([^,]+)/.exec(message)?.[1] ?? message
+
+/** Describes a system error in one line, with its file if it has one. */
+export const systemErrorText = (error: NodeJS.ErrnoException): string =>
+  `${error.syscall} ${error.path === undefined ? '' : `${error.path} `}failed on the controller: ${systemReason(error)}`

@@ -16,7 +16,7 @@ export type ExitCode = (typeof exitCodes)[keyof typeof exitCodes]
 export const exitMeanings: Readonly<Record<ExitCode, string>> = {
   0: 'success',
   1: 'an error in files or options; no host was changed',
-  2: 'a task failed on a host',
+  2: 'a task failed on a host, or an output cannot be written',
   3: 'something would change (--check --fail-on-change; apply without a yes)',
   4: 'a host was unreachable',
   5: 'another run has locked a host',
@@ -27,6 +27,10 @@ export const exitMeanings: Readonly<Record<ExitCode, string>> = {
 
 /** If several exit codes apply, the earliest in this list is used. */
 export const exitPrecedence: readonly ExitCode[] = [130, 70, 2, 5, 4, 3]
+
+/** Returns the exit code of a command whose output or report is lost. Hosts may have changed, so it cannot be 1. */
+export const withLostOutput = <Code extends number>(code: Code): Code | ExitCode =>
+  code === exitCodes.ok || code === exitCodes.wouldChange ? exitCodes.failed : code
 
 type Counters = Readonly<Record<'failed' | 'locked' | 'unreachable' | 'changed' | 'unknown', number>>
 

@@ -1,4 +1,4 @@
-import { mkdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Run } from '../engine/context.js'
 import { type HostRun, setVariable } from '../engine/host/host.js'
@@ -7,6 +7,7 @@ import { parseJson } from '../expression/float.js'
 import { ansibleFacts, isPlainFact } from '../expression/jinja/facts.js'
 import { moduleFactName } from '../expression/jinja/module-facts.js'
 import { toJson } from '../python/json.js'
+import { replaceFile } from '../replace-file.js'
 import type { FactCache } from './options/ansible-settings.js'
 
 const prefix = moduleFactName('')
@@ -43,8 +44,7 @@ export function openFactCache(run: Run, cache: FactCache, isFlushed: boolean): (
     forEachHost((host) => {
       const [path, payload] = [pathOf(host), toJson(factsOf(host))]
       if (payload === (before.get(host.name) ?? '{}')) return
-      writeFileSync(`${path}.${process.pid}`, JSON.stringify({ __payload__: payload }), { mode: 0o600 })
-      renameSync(`${path}.${process.pid}`, path)
+      replaceFile(path, JSON.stringify({ __payload__: payload }), { keepsAccess: false, isDurable: false })
     })
 }
 

@@ -59,10 +59,11 @@ async function withGithubOutput(reporter: Reporter, write: (text: string) => voi
 export async function openReports(
   { reports = [] }: AppOptions,
   context: ProcessContext,
+  fail: (text: string) => void,
 ): Promise<Reporter[]> {
   if (reports.length === 0) return []
   const { openReport } = await import('../report/files/index.js')
-  return reports.map((request) => openReport(request, context.cwd, (text) => context.stderr.write(text)))
+  return reports.map((request) => openReport(request, context.cwd, fail))
 }
 
 /** Returns the journal directory, or undefined if runs are not recorded. */

@@ -9,7 +9,7 @@ import { executeRun } from '../engine/run.js'
 import { hostsIn } from '../engine/shard/split.js'
 import { type Diagnostic, InputError, usage } from '../errors.js'
 import type { Emit } from '../events.js'
-import { type ExitCode, exitCodes } from '../exit-codes.js'
+import { type ExitCode, exitCodes, withLostOutput } from '../exit-codes.js'
 import { clearPasswordHashes } from '../expression/jinja/library/password-hash.js'
 import { isJinja } from '../expression/language.js'
 import { vaultedFiles } from '../expression/vault.js'
@@ -50,6 +50,7 @@ import { prepareResume } from './resume/record.js'
 import { type WatchedFiles, watchFiles } from './resume/watch-files.js'
 import { withNextCommand } from './retry.js'
 import { spellingOf } from './spelling.js'
+import { watchStaleFiles } from './stale-files.js'
 
 export type { ProcessContext } from './process-context.js'
 
@@ -59,9 +60,17 @@ export type { ProcessContext } from './process-context.js'
  */
 export async function runApp(options: AppOptions, context: ProcessContext): Promise<ExitCode> {
   useSpelling(spellingOf(context.argv, options.inventories, context.commandForm))
+  const watch = (paths: readonly (string | undefined)[]) =>
+    watchStaleFiles(paths, context.cwd, (text) => context.stderr.write(text))
+  const removeStalePlans = watch([options.planOut, options.planMarkdown])
+  const removeStaleReports = watch((options.reports ?? []).map(({ path }) => path))
   try {
-    return await loadAndRun(options, context)
+    const exitCode = await loadAndRun(options, context)
+    if (exitCode !== exitCodes.ok) removeStalePlans()
+    return exitCode
   } catch (error) {
+    removeStalePlans()
+    removeStaleReports()
     if (error instanceof InputError) emitDiagnostics(error.diagnostics, options, context)
     throw error
   } finally {
@@ -250,9 +259,14 @@ async function execute(
     record: openResumeRecord,
   } = prepareResume({ plan, options, cwd: context.cwd, folder, watch })
   const reporter = await createReporter(options, context)
+  let hasLostReport = false
+  const loseReport = (text: string): void => {
+    hasLostReport = true
+    context.stderr.write(text)
+  }
   const reports = options.printManifests
     ? []
-    : [...(await openReports(options, context)), ...openLog(options, context)]
+    : [...(await openReports(options, context, loseReport)), ...openLog(options, context)]
   const ask = createAsk(context, reporter, context.ask ?? askTerminal)
   const warn = (text: string): void => report({ type: 'message', level: 'warning', text })
   let currentHosts: readonly string[] = []
@@ -299,13 +313,19 @@ async function execute(
     for (const text of pythonNotice(plan, python)) emit({ type: 'message', level: 'info', text })
   if (past) emit({ type: 'message', ...resumeMessage(past) })
   const saveFacts = await loadFactCache(run, options, context)
+  let exitCode: ExitCode
   try {
     if (options.on) {
       const { runOnKubernetes } = await import('./shard-job/run.js')
       const inventories = Object.fromEntries(files.inventoryAnswers!)
-      return await runOnKubernetes(run, { options: originalOptions, keyring, read, inventories }, context)
-    }
-    return await executeRun(record ? { ...run, progress: record.progress } : run, files, answers, digests)
+      exitCode = await runOnKubernetes(run, { options: originalOptions, keyring, read, inventories }, context)
+    } else
+      exitCode = await executeRun(
+        record ? { ...run, progress: record.progress } : run,
+        files,
+        answers,
+        digests,
+      )
   } finally {
     saveFacts?.()
     run.store.close()
@@ -315,6 +335,7 @@ async function execute(
     journal?.close()
     record?.close?.()
   }
+  return hasLostReport ? withLostOutput(exitCode) : exitCode
 }
 
 /** Loads Ansible's fact cache, which only Jinja playbooks use. @returns the function that saves it */

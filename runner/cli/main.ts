@@ -1,5 +1,5 @@
 import { homedir } from 'node:os'
-import { InputError, Interrupted } from '../errors.js'
+import { InputError, Interrupted, isSystemError, systemErrorText } from '../errors.js'
 import { exitCodes } from '../exit-codes.js'
 import { diagnosticText } from '../report/diagnostics.js'
 import { readVersion } from '../version.js'
@@ -15,6 +15,10 @@ export async function main(argv: readonly string[]): Promise<number> {
     if (error instanceof InputError) {
       process.stderr.write(`${errorText(error)}\n`)
       return error.exitCode
+    }
+    if (isSystemError(error)) {
+      process.stderr.write(`error: ${systemErrorText(error)}\n`)
+      return exitCodes.failed
     }
     process.stderr.write(bugText(error))
     return exitCodes.bug

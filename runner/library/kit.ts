@@ -77,6 +77,7 @@ export {
   withDefaultCode,
   wrongSetting,
 } from '../problems.js'
+export { replaceFile } from '../replace-file.js'
 export { createRedactor } from '../secrets/redact.js'
 export { holdsSecret, mapSettings, maskSecrets, secretsIn } from '../secrets/rule/in-data.js'
 export { maskFile } from '../secrets/rule/in-text.js'

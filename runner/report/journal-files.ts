@@ -1,5 +1,6 @@
-import { closeSync, openSync, readdirSync, readFileSync, rmSync, writeFileSync, writeSync } from 'node:fs'
+import { closeSync, openSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { replaceFile } from '../replace-file.js'
 import { makeDirectory } from '../secrets/make-directory.js'
 import type { JournalEvent } from './journal.js'
 
@@ -42,7 +43,7 @@ function openFile(path: string, run: string, fail: (reason: string) => void): Jo
     write(text) {
       if (file === undefined) return
       try {
-        writeSync(file, text)
+        writeFileSync(file, text)
       } catch (error) {
         close()
         fail((error as Error).message)
@@ -94,9 +95,13 @@ export function readProgress(folder: string, run: string): unknown[] | undefined
   }
 }
 
-/** Overwrites the `--resume` record with this text. */
+/** Overwrites the `--resume` record with this text. If the disk is too full for that, it deletes the record. */
 export function replaceProgress(folder: string, run: string, text: string): void {
-  writeFileSync(progressPath(folder, run), text, { mode: 0o600 })
+  try {
+    replaceFile(progressPath(folder, run), text, { isDurable: false })
+  } catch {
+    removeProgress(folder, run)
+  }
 }
 
 export function removeProgress(folder: string, run: string): void {

@@ -10,5 +10,8 @@ export function exitCodesPage(): string {
 ${rows.join('\n')}
 
 If several apply, the first of ${exitPrecedence.join(', ')} is used.
+
+A full disk on the controller fails the task that writes there, and leaves no part of a file. If standard output or a report cannot be written,
+the run goes on to its end, prints one line, and exits with 2. A closed pipe, as with \`| head\`, is no failure.
 `
 }

@@ -42,6 +42,7 @@ const layers = [
   'events.ts',
   'problems.ts',
   'disk.ts',
+  'replace-file.ts',
   'glob.ts',
   'host-ranges.ts',
   'json.ts',

@@ -1,8 +1,6 @@
-import { randomUUID } from 'node:crypto'
-import { renameSync, rmSync, writeFileSync } from 'node:fs'
 import { gzipSync } from 'node:zlib'
 import { defineControl, ModuleFailure, z } from 'tsplay'
-import { optionText, path, refusal, reveal, Secret, tarOfTexts, text } from 'tsplay/kit'
+import { optionText, path, refusal, replaceFile, reveal, Secret, tarOfTexts, text } from 'tsplay/kit'
 import { bundleFiles } from '../lib/files.js'
 
 export const kubeBundle = defineControl({
@@ -47,16 +45,12 @@ export const kubeBundle = defineControl({
 })
 
 function writePrivate(dest: string, content: Buffer): void {
-  const temporary = `${dest}.${randomUUID()}`
   try {
-    writeFileSync(temporary, content, { mode: 0o600, flag: 'wx' })
-    renameSync(temporary, dest)
+    replaceFile(dest, content, { keepsAccess: false })
   } catch (error) {
-    rmSync(temporary, { force: true })
-    const { code } = error as NodeJS.ErrnoException
     throw new ModuleFailure(
       refusal(
-        `cannot write ${dest} (${code})`,
+        (error as Error).message.replace(/^error: /, ''),
         `Give ${optionText('bundle', 'FILE')} a directory that you can write to`,
       ),
     ).coded('local-file')

@@ -1,10 +1,11 @@
-import { existsSync, writeFileSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { isIPv4 } from 'node:net'
 import { dirname, resolve } from 'node:path'
 import { optionGroups, optionTable } from '../../app/options/option-table.js'
 import { readOptions } from '../../app/options/options.js'
 import { usage } from '../../errors.js'
 import { exitCodes } from '../../exit-codes.js'
+import { replaceFile } from '../../replace-file.js'
 import type { Ask } from '../../transport/transport.js'
 import { parseArguments } from '../arguments.js'
 import { defaultInventory, inventoryOption } from '../default-inventory.js'
@@ -152,7 +153,9 @@ export async function initCommand(
       )}`,
       ...release,
     ]) + (vip ? `    api_vip: ${vip}\n` : vipHint)
-  writeFileSync(path, text, { flag: 'wx' })
+  // The file may have appeared during the questions.
+  if (existsSync(path)) throw usage(`${file} exists`, 'name another file')
+  replaceFile(path, text, { mode: 0o666 })
   if (servers.length === 2)
     stderr.write('warning: a cluster of two servers stops if one of them fails: use one server or three\n')
   const option = inventoryOption(file, cwd)

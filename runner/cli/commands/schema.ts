@@ -1,8 +1,8 @@
-import { writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { didYouMean, usage } from '../../errors.js'
 import { type ExitCode, exitCodes } from '../../exit-codes.js'
 import { loadLibrary } from '../../library/load.js'
+import { replaceFile } from '../../replace-file.js'
 import { jsonSchema, schemaNames } from '../../schema/index.js'
 import { makeDirectory } from '../../secrets/make-directory.js'
 import { diskFiles } from '../../syntax/files.js'
@@ -44,9 +44,10 @@ export async function schemaCommand(
   const folder = resolve(cwd, values.write)
   makeDirectory(folder, 0o777)
   for (const each of schemaNames)
-    writeFileSync(
+    replaceFile(
       join(folder, `${each}.schema.json`),
       `${JSON.stringify(jsonSchema(each, library), null, 1)}\n`,
+      { mode: 0o666 },
     )
   return exitCodes.ok
 }

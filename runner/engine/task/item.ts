@@ -1,4 +1,4 @@
-import { InputError } from '../../errors.js'
+import { InputError, isSystemError, systemErrorText, systemReason } from '../../errors.js'
 import { type Compiled, EvaluationError, ProblemError, type Scope } from '../../expression/compiled.js'
 import { mayBeAnsible } from '../../expression/language.js'
 import { toAnsibleResult } from '../../modules/kit/ansible-result.js'
@@ -280,6 +280,10 @@ export function failedItem(label: string | undefined, error: unknown): ItemOutco
     const message = error.span ? `${formatPosition(error.span)}: ${error.message}` : error.message
     const safeMessage = withoutValues(error)
     return { ...base, status: 'failed', message, safeMessage, hint: error.hint, result: { msg: message } }
+  }
+  if (isSystemError(error)) {
+    const failure = failedItem(label, new ModuleFailure(systemErrorText(error)).coded('local-file'))
+    return { ...failure, safeMessage: `on the controller: ${systemReason(error)}` }
   }
   throw error
 }

@@ -1,7 +1,7 @@
 import { randomInt } from 'node:crypto'
-import { writeFileSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { checkAccess, existsSync, readFileSync } from '../../disk.js'
+import { replaceFile } from '../../replace-file.js'
 import { makeDirectory } from '../../secrets/make-directory.js'
 import { isVaulted } from '../../secrets/vault/envelope.js'
 import type { Keyring } from '../../secrets/vault/keyring.js'
@@ -39,6 +39,7 @@ export function storedPassword(file: string, options: Mapping, keyring: Keyring,
   const path = resolve(folder, file.replace(/^~(?=\/)/, controller.home))
   const isStored = path !== '/dev/null'
   const stored = isStored && existsSync(path) ? readClearText(path, keyring).replace(/\n+$/, '') : undefined
+  if (stored === '') fail(`lookup: the password file ${path} is empty: delete it to get a new password`)
   const [, password = '', salt = undefined] = /^(.*?)(?: salt=(\S+)(?: ident=\S+)?)?$/s.exec(
     stored ?? newPassword(Number(length), alphabet(chars), seed),
   )!
@@ -47,9 +48,7 @@ export function storedPassword(file: string, options: Mapping, keyring: Keyring,
     if (stored !== undefined && isVaulted(readFileSync(path, 'utf8')))
       fail(`lookup: a salt cannot be added to the vault ${path}`)
     makeDirectory(dirname(checkAccess(path, 'write')))
-    writeFileSync(path, `${password}${effectiveSalt === undefined ? '' : ` salt=${effectiveSalt}`}\n`, {
-      mode: 0o600,
-    })
+    replaceFile(path, `${password}${effectiveSalt === undefined ? '' : ` salt=${effectiveSalt}`}\n`)
   }
   return encrypt === null ? password : passwordHash(password, toText(encrypt), { salt: effectiveSalt })
 }

@@ -1,7 +1,8 @@
-import { accessSync, constants, existsSync, mkdirSync, statSync, writeFileSync } from 'node:fs'
+import { accessSync, constants, existsSync, mkdirSync, realpathSync, statSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { InputError } from '../../errors.js'
 import type { Reporter } from '../../events.js'
+import { isStream, replaceFile } from '../../replace-file.js'
 import { createHtmlReport } from './html.js'
 import { createJunitReport } from './junit.js'
 import type { CreateReport } from './report-file.js'
@@ -23,13 +24,13 @@ export interface ReportRequest {
 
 /**
  * Creates a reporter that writes its file when the run ends.
- * @param warn called if writing the file fails at that point
+ * @param fail called if writing the file fails at that point
  * @throws InputError before the run if the path is not writable
  */
 export function openReport(
   { kind, path }: ReportRequest,
   cwd: string,
-  warn: (text: string) => void,
+  fail: (text: string) => void,
 ): Reporter {
   const file = resolve(cwd, path)
   const problem = problemOf(file)
@@ -40,9 +41,9 @@ export function openReport(
     handle: report.handle,
     close() {
       try {
-        writeFileSync(file, report.text())
+        replaceFile(file, report.text(), { mode: 0o666 })
       } catch (error) {
-        warn(`warning: the report ${path} cannot be written: ${(error as Error).message}\n`)
+        fail(`${(error as Error).message}\n`)
       }
     },
   }
@@ -54,7 +55,8 @@ function problemOf(file: string): string | undefined {
     if (!existsSync(dirname(file))) mkdirSync(dirname(file))
     const found = statSync(file, { throwIfNoEntry: false })
     if (found?.isDirectory()) return 'it is a directory'
-    accessSync(found ? file : dirname(file), constants.W_OK)
+    if (found) accessSync(file, constants.W_OK)
+    if (!isStream(file, found)) accessSync(dirname(found ? realpathSync(file) : file), constants.W_OK)
     return undefined
   } catch (error) {
     return (error as Error).message

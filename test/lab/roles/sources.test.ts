@@ -1,13 +1,16 @@
 import { connect } from 'node:net'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { lab, resetHosts } from './all-nodes.js'
+import { host as loneHost, tryRole } from './one-host.js'
 import { changes, failures, type PlayResult, play, readInventory, writeInventory } from './play.js'
 
 // A server without a firewall, and an agent with ufw. The other hosts are outside the cluster.
 const [server, agent, joining] = ['server-1', 'agent-1', 'agent-2']
 const [listed, stranger] = ['server-2', 'server-3']
 const node = '/opt/tsplay-lab/node'
-const [publicAddress, serviceAddress] = ['198.51.100.11', '198.51.100.80']
+const publicAddress = '198.51.100.11'
+/** No host has this address. */
+const serviceAddress = lab.hosts[0]!.address.replace(/\d+$/, '253')
 
 const addressOf = (name: string): string => lab.hosts.find((host) => host.name === name)!.address
 
@@ -185,4 +188,15 @@ describe('the lists of sources', () => {
     await expectReached(stranger, agent, all, '22 80 30080')
     expect(await sudo(agent, 'nft list tables; find /etc -name "tsplay-web*"')).not.toContain('tsplay')
   })
+})
+
+it('lets only a list stop the run on a public host that cannot install nft', async () => {
+  await sudo(
+    loneHost,
+    `ip address add 198.51.100.13/32 dev host0; rm -rf /etc/apt/sources.list* /var/lib/apt/lists/*`,
+  )
+  const run = (vars: object) => tryRole('firewall', { airgap_dir: null, ...vars })
+  expect(failures(await run({}))).toBe('')
+  expect(await sudo(loneHost, 'find /etc -name "tsplay-web*"')).toBe('')
+  expect(failures(await run(lists()))).toMatch(/^Install nft/)
 })

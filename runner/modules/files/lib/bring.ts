@@ -2,6 +2,7 @@ import { createHash, randomBytes } from 'node:crypto'
 import { mkdir, rename, rm } from 'node:fs/promises'
 import { dirname, join, sep } from 'node:path'
 import { createReadStream, lstat, open, realpath } from '../../../disk.js'
+import { isSystemError } from '../../../errors.js'
 import { makeDirectory } from '../../../secrets/make-directory.js'
 import { type ApplyHost, ModuleFailure } from '../../kit/module.js'
 import { mustRun } from '../../kit/outcome.js'
@@ -103,8 +104,10 @@ export async function fetchFile(
     if (!isIntact) throw new ModuleFailure(`${src} was changed while it was read`)
     await file.sync()
     await rename(temp, target)
+  } catch (error) {
+    throw isSystemError(error) ? Object.assign(error, { path: target }) : error
   } finally {
-    await file.close()
     await rm(temp, { force: true })
+    await file.close()
   }
 }
