@@ -61,8 +61,7 @@ k3s_cluster:
     # k3s_disable: [traefik, servicelb]
     # k3s_network_policy: false
 
-    # A separate token for agents, and short-lived tokens for joining them.
-    # agent_token: another-long-random-string
+    # Each agent gets a join token of its own, which is valid until its node is removed. It can expire instead.
     # k3s_join_token_ttl: 1h
 
     # Upgrade settings: whether to drain nodes (auto: if the minor version changes), how many agents to upgrade at once,

@@ -20,7 +20,7 @@ k3s_cluster:
     # Or use the newest version of a channel: stable, latest, or a minor version. Every run resolves it again.
     # k3s_channel: v1.37
 
-    # By default, the first server generates a random token for all nodes. Keep a copy with your backups, because
+    # By default, the first server generates a random token for the servers. Keep a copy with your backups, because
     # snapshots cannot be restored without it. It grants admin access to the cluster: do not commit it unencrypted.
     # token: a-long-random-string
 

@@ -119,6 +119,7 @@ export interface Variables {
   k3s_starts_early: boolean
   k3s_surviving_servers: Hosts
   k3s_token_given: boolean
+  k3s_uploads: boolean
   k3s_url: string
   k3s_user_config: Config
   k3s_user_server_config: Config

@@ -20,6 +20,8 @@ export interface Results {
     agentless?: readonly EtcdMember[]
     voters?: Readonly<Record<string, boolean>>
   }
+  /** Warnings about former defaults that the cluster still has. */
+  kube_status_risks: readonly string[]
   kube_status_backups: { age?: number | null; problem?: Text }
   kube_status_cache: { stdout?: string }
   kube_status_log: { cause: Text; errors: readonly string[] }

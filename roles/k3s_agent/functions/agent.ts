@@ -1,25 +1,25 @@
 import { pure } from 'tsplay'
-import type { LoopResult, TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { LoopResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import { parseToken } from 'tsplay/roles/kube_ownership/lib/k3s/token.js'
+import { type Credential, credentialOf, selectorOf } from '../lib/credential.js'
 
-function agentTokenOf(tokens: LoopResult | undefined): string | undefined {
-  const [_serverToken, agentToken] = tokens?.results ?? []
-  return agentToken?.text?.trim()
-}
+/** Returns whether tasks/token.yaml has read the tokens of a server. */
+export const k3sHasAgentToken = pure((tokens?: LoopResult) => tokens?.results?.[1]?.text !== undefined)
 
-/** Returns whether tasks/token.yaml has read the agent token. */
-export const k3sHasAgentToken = pure((tokens?: LoopResult) => agentTokenOf(tokens) !== undefined)
+export const k3sAgentCredential = pure(credentialOf)
 
-/** Returns the join token of an agent: the agent token or, with `k3s_join_token_ttl`, its own short-lived one. */
+/** Returns the token of an agent, or null if its join token is still to be created. */
 export const k3sAgentToken = pure(
-  (input: {
-    k3s_join_token_ttl: Text
-    k3s_kept_token: Text
-    k3s_first_server: string
-    k3s_tokens?: LoopResult
-    k3s_join_token?: TaskResult
-  }) => {
-    const expiringToken = input.k3s_kept_token ?? input.k3s_join_token?.stdout?.trim()
-    const token = input.k3s_join_token_ttl === null ? agentTokenOf(input.k3s_tokens) : expiringToken
-    return token ?? `(the token of ${input.k3s_first_server}, once it runs)`
-  },
+  ({ token }: Credential, server: Text, created: Text): Text =>
+    token ?? (server === null || created === null ? null : parseToken(server).prefix + created),
 )
+
+/** Returns the forms that a token can have in the files of an agent, the longest first. They reveal nothing that the agent lacks. */
+export const k3sTokenForms = pure((present: string, server: string): string[] => {
+  const { secret } = parseToken(present)
+  const forms = new Set([present, `${parseToken(server).prefix}server:${secret}`, secret])
+  return [...forms].sort((a, b) => b.length - a.length)
+})
+
+/** Returns the selector of the Secrets with the join tokens of a node. */
+export const k3sJoinTokenSelector = pure(selectorOf)

@@ -4,6 +4,6 @@
   when: facts.k3s.role !== null && !k3s_has_agent_token
 
 - include_tasks: joined-token.yaml
-  when: k3s_join_token_ttl !== null
+  when: facts.k3s.role !== null
 
 - import_role: { name: k3s_service, tasks_from: compare }

@@ -1,6 +1,4 @@
-# An agent that has already joined keeps its original token, because it now authenticates with its certificate.
-- name: Read the token that the agent joined with
-  slurp: { src: /etc/rancher/k3s/config.yaml }
+- name: Read the token that the agent has
+  k3s_token_info: { installation: "<%= facts.k3s.managed || facts.k3s.role === null ? omit : facts.k3s %>" }
   no_log: true
-  failed_when: false
-  register: k3s_agent_config
+  register: k3s_present_token

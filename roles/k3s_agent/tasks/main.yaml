@@ -4,15 +4,17 @@
   include_role: { name: k3s_binary }
   when: vars.k3s_at_hand === undefined
 
-# The file is server/agent-token in the data directory. It equals the server token, unless a separate one is configured.
-- name: Read the agent token from a server
+- name: Read the tokens of a server
   include_tasks: token.yaml
   when: "!k3s_has_agent_token"
 
-# It replaces the agent token. An agent that has already joined keeps its token.
-- name: Create a short-lived token for the join
-  include_tasks: bootstrap.yaml
-  when: k3s_join_token_ttl !== null
+# An earlier play may have written config.yaml.
+- include_tasks: joined-token.yaml
+  when: vars.k3s_present_token === undefined || facts.k3s.role === null
+
+- name: Give the agent a token of its own
+  include_tasks: join-token.yaml
+  when: kube_may_change && k3s_node_config.token === undefined && (k3s_credential.kind === 'new' || k3s_agent_starts)
 
 # In k3s_service, main.yaml calls change.yaml, which runs the steps of apply.yaml: write config.yaml and k3s_fixed_files (the unit, its
 # environment, and the labels for registration), and start k3s. Then kube_rolling/tasks/wait.yaml asks a server until the Node is Ready.

@@ -1,11 +1,16 @@
-k3s_token_server: <%= vars.k3s_source_server ?? k3s_first_server %>
+k3s_agent_token_host: <%= vars.k3s_answering_api_host ?? vars.k3s_source_server ?? k3s_first_server %>
+k3s_join_token_host: <%= vars.k3s_answering_api_host ?? k3s_kubectl_host %>
 k3s_has_agent_token: <%= k3sHasAgentToken(vars.k3s_tokens) %>
-# The token in the current config.yaml. It is read only with k3s_join_token_ttl.
-k3s_kept_token: <%= (fromYaml(vars.k3s_agent_config?.text ?? '') ?? {}).token ?? null %>
-k3s_agent_token: >-
-  <%= k3sAgentToken({
-    k3s_join_token_ttl, k3s_kept_token, k3s_first_server, k3s_tokens: vars.k3s_tokens, k3s_join_token: vars.k3s_join_token
+# The token of the servers. It never goes to an agent that lacks it.
+k3s_cluster_token: <%= vars.k3s_server_token_now ?? vars.k3s_tokens?.results?.[0]?.text ?? null %>
+k3s_credential: >-
+  <%= k3sAgentCredential({
+    present: vars.k3s_present_token?.text ?? null, server: k3s_cluster_token, agent: vars.k3s_tokens?.results?.[1]?.text ?? null,
+    expires: k3s_join_token_ttl !== null
   }) %>
+k3s_agent_token: >-
+  <%= k3sAgentToken(k3s_credential, k3s_cluster_token, vars.k3s_join_token?.text ?? null) ?? `(the token of ${k3s_first_server}, once it runs)` %>
+k3s_agent_starts: <%= facts.k3s.service !== 'active' || (vars.k3s_due?.change.action ?? 'none') !== 'none' %>
 # k3s_cluster defines k3s_join_url: the result of k3sJoin for api_endpoint and api_port.
 k3s_config: >-
   <%= combine({ 'token': k3s_agent_token, 'server': k3s_join_url }, k3s_node_config) %>

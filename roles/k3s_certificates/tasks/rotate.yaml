@@ -6,6 +6,10 @@
   vars: { tsplay_topic: means }
   when: k3s_rotation_stat.stat?.exists !== true
   block:
+    # Without its certificates, the agent needs its token, which may have expired.
+    - include_role: { name: k3s_agent, tasks_from: follow }
+      when: "!kube_is_server && !ansible_check_mode"
+
     - include_role: { name: kube_rolling }
       vars:
         kube_change: { action: restart, stops: service, note: new certificates }

@@ -5,9 +5,9 @@ argument_specs:
       k3s_version: { type: str, description: 'The k3s version, such as v1.37.1+k3s1. Without it and k3s_channel, nodes keep their current version.' }
       k3s_channel: { type: str, description: 'Without k3s_version: install the newest version of a channel, which is stable, latest or a minor version such as v1.37. If the lookup fails, a running cluster keeps its version.' }
       k3s_channel_url: { type: str, default: 'https://update.k3s.io/v1-release/channels', description: 'The URL where tsplay looks up channels, from your machine.' }
-      token: { type: str, no_log: true, description: "The secret that nodes join with. Without it, the first server generates one." }
-      agent_token: { type: str, no_log: true, description: "A separate secret for agents. Without it, they join with the token of the servers. It cannot change later." }
-      k3s_join_token_ttl: { type: str, description: 'Create a token for each new agent that expires after this time, such as 1h.' }
+      token: { type: str, no_log: true, description: "The secret of the servers. Without it, the first server generates one. Uploads to S3 need it." }
+      agent_token: { type: str, no_log: true, description: "One secret for all agents. Without it, each agent gets a join token of its own. It cannot change later." }
+      k3s_join_token_ttl: { type: str, description: 'The time after which the join token of an agent expires, such as 1h. Default: when its node is removed.' }
       use_external_database: { type: bool, default: false, description: The servers store their data in an external database (datastore-endpoint). }
       server_config_yaml: { type: raw, context: { types: [str, dict], place: servers }, description: 'YAML for /etc/rancher/k3s/config.yaml of servers. It overrides the other variables.' }
       agent_config_yaml: { type: raw, context: { types: [str, dict], place: agents }, description: YAML for /etc/rancher/k3s/config.yaml of agents. }

@@ -1,8 +1,9 @@
 #!/bin/sh
-# Removes nodes from the cluster: the etcd member, the Node object and the node password. Runs on a remaining server.
+# Removes nodes from the cluster: the etcd member, the Node object, the node password and the join token. Runs on a remaining server.
 # Prints one line per node: "gone", "absent" (there was nothing to remove), or "kept" with the reason.
 # Usage: remove.sh K3S SECONDS NODE[=MEMBER=ADDRESS]...
 # MEMBER and ADDRESS identify an agentless server. k3s removes an etcd member only through its Node, so a temporary one is created.
+# The node $JOINING_AGENT keeps its token: its new host already has it.
 k3s=$1 seconds=$2 limit=--request-timeout=$((20 * ${TIMEOUT_FACTOR:-1}))s
 shift 2
 err=$(mktemp) || exit 1
@@ -68,9 +69,16 @@ delete_password() {
   kube_with_retry delete secret "$1.node-password.k3s" -n kube-system --ignore-not-found "$limit"
 }
 
+# k3s_agent/lib/credential.ts sets this label.
+revoke_token() {
+  [ "$1" != "${JOINING_AGENT:-}" ] || return 0
+  kube_with_retry delete secret -l "tsplay.dev/join-token-of=$(printf %s "$1" | sha256sum | cut -c 1-32)" -n kube-system "$limit" >&2
+}
+
 # remove NODE [MEMBER ADDRESS]
 remove() {
   if ! current_state=$(node_state "$1"); then report_kept "$1" && return; fi
+  if ! revoke_token "$1"; then report_kept "$1" && return; fi
   if [ "$current_state" = absent ] && [ -n "$2" ]; then
     if ! create_node "$@"; then report_kept "$1" && return; fi
     current_state='present true- - -'

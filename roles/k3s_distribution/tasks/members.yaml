@@ -4,3 +4,7 @@
   run_once: true
   when: k3s_has_agentless_members && kube_status_answered !== null
   register: kube_status_members
+
+- name: Look for risks that the cluster has kept
+  set_fact: { kube_status_risks: "<%= k3sKeptRisks(k3s_servers, k3s_agents, hostvars) %>" }
+  run_once: true

@@ -155,28 +155,24 @@ export const k3sReplacedTokens = pure(
   },
 )
 
-/** Returns the [old, new] pairs to replace in node files, for the token's password and for its CA hash. */
+/** Returns the [old, new] pairs to replace in the files of servers, for the token's password and for its CA hash. */
 export const k3sTokenChanges = pure(
-  (
-    input: {
-      k3s_restore_token: Text
-      k3s_current_token: Text
-      k3s_servers: Hosts
-      hostvars: HostVars<{
-        k3s_pre_restore_token_file?: TaskResult
-        k3s_current_token_file?: TaskResult
-        k3s_previous_token_file?: TaskResult
-        k3s_passwords_file?: TaskResult
-      }>
-    },
-    agentConfig = '',
-  ): (readonly [string, string])[] => {
+  (input: {
+    k3s_restore_token: Text
+    k3s_current_token: Text
+    k3s_servers: Hosts
+    hostvars: HostVars<{
+      k3s_pre_restore_token_file?: TaskResult
+      k3s_current_token_file?: TaskResult
+      k3s_previous_token_file?: TaskResult
+      k3s_passwords_file?: TaskResult
+    }>
+  }): (readonly [string, string])[] => {
     const { k3s_restore_token: next } = input
     if (next === null) return []
     const passwordOf = (token: string) => token.replace(/^K10[0-9a-f]*::[^:]*:/, '')
     const hashOf = (token: string) => token.replace(/::.*$/, '')
-    const ofAgent = /^token: ['"]?(K10[0-9a-f]+::server:.*?)['"]?$/m.exec(agentConfig)?.slice(1) ?? []
-    const tokens = [...k3sReplacedTokens(input), ...ofAgent]
+    const tokens = k3sReplacedTokens(input)
     return [passwordOf, hashOf]
       .flatMap((part) => [...new Set(tokens.map(part))].map((old) => [old, part(next)] as const))
       .filter(([old, replacement]) => old !== replacement && old !== '')

@@ -6,14 +6,12 @@
 
 - import_tasks: server-url.yaml
 
-# No server may be left that has the token of the agent.
-- name: Read the token of the agent
-  slurp: { src: <%= facts.k3s.config_file %> }
-  no_log: true
-  failed_when: false
-  register: k3s_agent_file
+# The restored data may lack the join token of the agent, or have another server token.
+- include_role: { name: k3s_agent, tasks_from: follow }
+  vars: { k3s_answering_api_host: <%= k3s_restore_api_host %> }
+  when: "!ansible_check_mode"
 
-- import_tasks: token.yaml
+- import_tasks: ca-hash.yaml
 
 - import_tasks: password.yaml
 

@@ -20,6 +20,14 @@
   run_once: true
   loop: <%= k3s_restored_nodes.cordoned %>
 
+- name: Revoke the join tokens of nodes that no longer exist
+  command: { argv: "<%= [...k3s_kubectl_argv, '-n', 'kube-system', 'delete', 'secret', '-l', k3sJoinTokenSelector(item)] %>" }
+  delegate_to: <%= k3s_restore_api_host %>
+  timeout: <%= 60 * cluster_timeout_factor %>
+  run_once: true
+  loop: <%= k3s_stale_nodes %>
+  when: k3s_deletes_stale
+
 - name: Delete nodes that no longer exist
   k8s_node: { name: <%= item %>, state: absent, kubectl: <%= k3s_kubectl %>, timeout: <%= 60 * cluster_timeout_factor %> }
   delegate_to: <%= k3s_restore_api_host %>

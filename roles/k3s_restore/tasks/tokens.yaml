@@ -65,7 +65,7 @@
     code: unusable-backup
     msg: k3s needs the token of the cluster to decrypt the snapshot, and <%= inventory_hostname %> has none
     remedies:
-      - { text: 'Name the file token of any backup, or a file with the token of an agent', repeat: true, options: { snapshot_token_file: FILE } }
+      - { text: 'Name the file token of a backup, or your saved copy of the token', repeat: true, options: { snapshot_token_file: FILE } }
   when: k3s_is_restore_server && k3s_is_new_server && k3s_restore_token === null
 
 # Without a token of their own, the data and the server keep the present one.

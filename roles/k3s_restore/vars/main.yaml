@@ -92,7 +92,7 @@ k3s_current_token: <%= k3sPresentToken({ k3s_restore_resumes, hostvars, k3s_rest
 k3s_kept_token: <%= k3s_config_dir %>/.tsplay-restore-token
 k3s_restore_changes_ca: >-
   <%= k3s_restore_token !== null && k3s_current_token !== null && k3s_restore_token.split('::')[0] !== k3s_current_token.split('::')[0] %>
-k3s_token_changes: <%= k3sTokenChanges({ k3s_restore_token, k3s_current_token, k3s_servers, hostvars }, vars.k3s_agent_file?.text) %>
+k3s_token_changes: <%= k3sTokenChanges({ k3s_restore_token, k3s_current_token, k3s_servers, hostvars }) %>
 # Use the restored server's own address, because the cluster endpoint may route to a server that is down.
 k3s_rejoin_url: <%= k3sUrl(k3sCertifiedAddress(kube_addresses[k3s_restore_server], k3s_restore_server, hostvars), k3s_listen_port) %>
 k3s_rejoin_problem: <%= k3sRejoinProblem({ facts, inventory_hostname, k3s_restore_server, kube_server_names }) %>

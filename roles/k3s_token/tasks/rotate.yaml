@@ -13,6 +13,15 @@
     fail_msg: the new token must have 16 or more letters, digits, dots, dashes and underscores, without the prefix K10…
     quiet: true
 
+- name: Check that a copy of the new token will be outside the cluster
+  assert:
+    code: token-copy
+    that: "!k3s_uploads || k3s_token_wanted !== null || save_token !== null"
+    fail_msg: the snapshots in S3 will be useless without the new token, which only the servers would have
+    remedies:
+      - { text: 'Save it, and keep that file in a safe place', repeat: true, options: { save_token: FILE } }
+    quiet: true
+
 - name: Refuse an empty token
   fail: { code: token, problems: "<%= k3sServersWithoutToken([inventory_hostname], hostvars) %>" }
   when: k3sServersWithoutToken([inventory_hostname], hostvars).length > 0

@@ -29,6 +29,17 @@
     quiet: true
   when: kube_is_server && k3s_running !== null && k3s_running !== k3s_release
 
+- name: Check that a copy of the token is outside the cluster
+  assert:
+    code: token-copy
+    that: k3s_token_given || (k3s_settings['token'] ?? k3s_settings['token-file']) !== undefined
+    fail_msg: a snapshot in S3 is useless without the token, which only the servers would have
+    remedies:
+      - For a new cluster, set `token` in the inventory to a long random text, and encrypt it with tsplay vault encrypt-string
+      - For a running cluster, set it to the part after the last colon in <%= k3s_server_data_dir %>/server/token
+    quiet: true
+  when: k3s_enables_uploads
+
 # The plan itself is made once the hosts are prepared, when it is known which of them restart.
 - name: Check the quorum and the version skew
   import_role: { name: kube_plan, tasks_from: decide }

@@ -49,6 +49,7 @@ k3s_may_lose_settings: >-
   <%= facts.k3s.role === (kube_is_server ? 'server' : 'agent') && !k3s_keeps_settings && !k3s_is_known_agent %>
 k3s_is_known_agent: <%= !kube_is_server && facts.k3s.managed && facts.k3s.node === k3s_node_name %>
 
+k3s_enables_uploads: <%= k3s_is_voter && !k3s_keeps_settings && k3s_settings['etcd-s3'] === true && !k3s_uploads %>
 k3s_server_token_text: <%= vars.k3s_tokens?.results?.[0]?.text?.trim() ?? null %>
 k3s_token_problems: >-
   <%= k3sTokenProblems({ k3s_external_database, k3s_token_given, k3s_servers, k3s_server_token_text, token, k3s_api_host }) %>

@@ -17,8 +17,20 @@ import {
 
 const cannotStart = { start: { mode: 'fail', message: 'write token: no space left on device' } }
 const token = () => sh('server-1', `cat ${serverDir}/token`)
-const expectToken = async (host: string) =>
-  expect(await sh(host, 'cat /etc/rancher/k3s/config.yaml')).toContain(await token())
+const config = '/etc/rancher/k3s/config.yaml'
+
+/** A server has the token. An agent has its own, with the same hash of the CA. */
+async function expectToken(host: string): Promise<void> {
+  const text = await token()
+  const wanted = host.startsWith('server') ? text : `${text.split('::')[0]}::[a-z0-9]{6}\\.[a-z0-9]{16}`
+  expect(await sh(host, `cat ${config}`)).toMatch(new RegExp(`^token: ${wanted}$`, 'm'))
+}
+
+/** Gives the agents the token of the servers, as in the clusters of tsplay 0.8.0. */
+async function shareToken(): Promise<void> {
+  for (const host of ['agent-1', 'agent-2'])
+    await sh(host, `sed -i 's/^token: .*/token: ${await token()}/' ${config}`)
+}
 
 /** Returns a directory with a new server CA that the current one has signed. */
 export async function newCa(): Promise<string> {
@@ -31,7 +43,8 @@ export async function newCa(): Promise<string> {
 }
 
 export function brokenAgent(): void {
-  it('the healthy agent restarts with the new token, and a second run finishes', async () => {
+  it('the healthy agent restarts with a token of its own, and a second run finishes', async () => {
+    await shareToken()
     const vars = { save_token: join(folder, 'token') }
     const old = await token()
     const before = await pidsOf('agent-2')
@@ -67,6 +80,7 @@ export function brokenAgent(): void {
   })
 
   it('a server that fails at its restart leaves no node with the old token', async () => {
+    await shareToken()
     const old = await token()
     await withFaults('server-1', cannotStart, async () => expect((await run('token')).code).toBe(2))
     expect(await token()).not.toBe(old)

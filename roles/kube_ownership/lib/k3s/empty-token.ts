@@ -1,7 +1,7 @@
 import { type Problem, refusal } from 'tsplay/kit'
 
 export const tokenCopies =
-  'Other servers and each backup have that file. Agents have the token that they joined with in /etc/rancher/k3s/config.yaml'
+  'Other servers and each backup have that file. cred/passwd beside it has the token too, as the password of the user server'
 
 export const emptyTokenProblem = (host: string, file: string): Problem =>
   refusal(

@@ -9,6 +9,7 @@ import { configDir, defaultConfigFile, defaultDataDir, registrationFile } from '
 import { maskEnvironment, maskOf, maskSecrets } from './secrets.js'
 import { type EnvironmentPart, mergeEnvironment, readOpenRc, readUnit, type Service } from './service.js'
 import { type Effective, listOf, mergeSources } from './settings.js'
+import { parseToken, type Token } from './token.js'
 
 /** The k3s installation on a host. Secrets are masked. */
 export interface Installation extends Installed, Effective {
@@ -25,6 +26,8 @@ export interface Installation extends Installed, Effective {
   readonly problem: Text
   /** Set if the host has the scripts of scheduled backups. */
   readonly backup_timer?: boolean
+  /** Set if an agent has the setting `token`. */
+  readonly token_kind?: Token['kind']
   readonly data_dir: string
   readonly datastore: 'etcd' | 'sqlite' | 'external' | null
   readonly cluster: Identity | null
@@ -118,14 +121,20 @@ function keptSources(
 export const readInstallation = (lines: readonly string[]): Installation =>
   installationOf(readHostFiles(lines))
 
-export function installationOf(host: HostFiles): Installation {
-  const { files, values } = host
+/** Returns the service and its settings, without masks. */
+export function sourcesOf(host: HostFiles) {
   const [service, second] = findServices(host)
   const environment = mergeEnvironment(service?.environment ?? [])
   const flags = flagsOf(service?.words ?? [])
   const configFile = environment.K3S_CONFIG_FILE || String(flags.config ?? defaultConfigFile)
   const configs = readConfigs([configFile, ...dropInsOf(configFile, host)], host)
   const effective = mergeSources({ environment, files: configs.map(({ settings }) => settings ?? {}), flags })
+  return { service, second, flags, configFile, configs, effective }
+}
+
+export function installationOf(host: HostFiles): Installation {
+  const { files, values } = host
+  const { service, second, flags, configFile, configs, effective } = sourcesOf(host)
   // The name that tsplay keeps for the node is no setting of the user.
   const keptName = configs.find(({ path }) => basename(path) === registrationFile)?.settings?.['node-name']
   const settings = maskSecrets(
@@ -174,6 +183,8 @@ export function installationOf(host: HostFiles): Installation {
       values('empty').includes(tokenFile) && {
         empty_token: { file: tokenFile, fatal: !settings.token && !settings['token-file'] },
       }),
+    ...(service?.role === 'agent' &&
+      Boolean(effective.settings.token) && { token_kind: parseToken(String(effective.settings.token)).kind }),
     ...(values('exists').includes(`${configDir}/tsplay-backup`) && { backup_timer: true }),
     problem: problems[0] ?? null,
     settings,

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest'
 import { withMembers } from '../../../../roles/k3s_cluster/lib/node-list.js'
-import { k3sTokenChanges } from '../../../../roles/k3s_restore/functions/restore.js'
 import { k3sJoinsLostServer, k3sUrlPattern } from '../../../../roles/k3s_restore/functions/server-url.js'
 import { k3sServerJoins } from '../../../../roles/k3s_server/functions/server.js'
 import { matchHosts } from '../../../../roles/kube_cluster/lib/host-match.js'
@@ -231,17 +230,6 @@ describe('after a restore', () => {
     for (const returned of [report('s1', ['s1', 's2', 's3']), report('s1', ['s1'], '')])
       expect([isSuperseded(returned, restored), isSuperseded(restored, returned)]).toEqual([true, false])
     expect(isSuperseded(report('s1', ['s1']), restored)).toBe(false)
-  })
-
-  it('an agent gets the token of the backup, although no server has its own', () => {
-    const input = {
-      k3s_restore_token: 'K10aa::server:old',
-      k3s_current_token: null,
-      k3s_servers: [],
-      hostvars: {},
-    }
-    expect(k3sTokenChanges(input, 'token: K10aa::server:new\n')).toEqual([['new', 'old']])
-    expect(k3sTokenChanges(input, 'token: K10aa::node:own\n')).toEqual([])
   })
 
   it('only the address of a lost server changes', () => {

@@ -1,6 +1,7 @@
 import { timingSafeEqual } from 'node:crypto'
 import type { IncomingMessage } from 'node:http'
 import type { TLSSocket } from 'node:tls'
+import { decodeFields } from '../core/tokens.js'
 import type { ServerContext } from './context.js'
 import { getObject } from './objects.js'
 import { secrets } from './resources.js'
@@ -64,7 +65,8 @@ async function authenticateBearer(context: ServerContext, text: string): Promise
   const kv = await context.store.read()
   const object = getObject(kv, secrets, 'kube-system', `bootstrap-token-${id}`)
   if (object === undefined) throw notAuthorized
-  const data = object.stringData as Record<string, string>
+  const data = decodeFields(object.data)
+  if (data['usage-bootstrap-authentication'] !== 'true') throw notAuthorized
   const expires = data.expiration === undefined ? Number.POSITIVE_INFINITY : Date.parse(data.expiration)
   if (!same(secret, data['token-secret'] ?? '') || expires < Date.now()) throw notAuthorized
   return { name: `system:bootstrap:${id}`, groups: [bootstrapGroup] }

@@ -4,9 +4,10 @@ import { memberList } from '../store/store.js'
 import { agentGroup, bootstrapGroup, serverGroup, type User } from './auth.js'
 import type { ServerContext } from './context.js'
 import { handleHeartbeat } from './heartbeat.js'
-import { ApiError } from './objects.js'
+import { ApiError, getObject } from './objects.js'
 import { registerNode } from './register.js'
-import { errorWithId, forbidden } from './status.js'
+import { nodes } from './resources.js'
+import { errorWithId, forbidden, notAuthorized } from './status.js'
 
 /** Who may call a route. `server`: the server token. `node`: any node. `local`: the server token or any local client. */
 type AccessLevel = 'server' | 'node' | 'local'
@@ -122,6 +123,10 @@ export async function handleSupervisorRequest(
     throw new ApiError(400, 'BadRequest', 'etcd datastore disabled')
   const route = routes[path]
   if (route === undefined || !isAuthorized(route.who, user, local)) throw forbidden('forbidden')
+  // The certificate of a node counts only while its Node exists.
+  const node = path === '/v1-k3s/node-register' ? /^system:node:(.+)/.exec(user?.name ?? '')?.[1] : undefined
+  if (node !== undefined && !getObject(await context.store.read(), nodes, undefined, node))
+    throw notAuthorized
   try {
     return await route.run(context, body as never)
   } catch (error) {

@@ -6,7 +6,7 @@ import { applyFault } from '../core/faults.js'
 import { Fatal, log, reason, sleep } from '../core/log.js'
 import { notifyReady, onStop } from '../core/notify.js'
 import { announceStartup, directories } from '../core/start.js'
-import { configuredToken, connect, hostPort, serverUrl } from '../node/access.js'
+import { configuredToken, connect, hostPort, serverUrl, withNodeIdentity } from '../node/access.js'
 import { nodeIp, nodeName } from '../node/identity.js'
 import { startKubelet } from '../node/kubelet.js'
 import { startLoadBalancer } from '../node/loadbalancer.js'
@@ -16,11 +16,12 @@ async function connectUntilDone(
   base: string,
   url: string,
   token: string,
+  agentDir: string,
   rotate: () => void,
 ): Promise<Client> {
   for (;;) {
     try {
-      return (await connect(base, token, 'node')).client
+      return withNodeIdentity(base, await connect(base, token, 'node'), agentDir)
     } catch (error) {
       log('error', `Failed to validate connection to cluster at ${url}: ${reason(error)}`)
       rotate()
@@ -49,7 +50,7 @@ export async function agent(argv: readonly string[]): Promise<void> {
   await applyFault('join', name)
   const balancer = await startLoadBalancer(hostPort(url), dirs.agent, config.int('lb-server-port', 6444))
   const base = `https://127.0.0.1:${balancer.port}`
-  const supervisor = await connectUntilDone(base, server, token, balancer.rotate)
+  const supervisor = await connectUntilDone(base, server, token, dirs.agent, balancer.rotate)
   const stopKubelet = await startKubelet({
     config,
     argv: ['agent', ...argv],

@@ -5,7 +5,7 @@ import type { Config } from '../config/config.js'
 import { flagTable, tokenFlags, tokenRotateFlags } from '../config/flags.js'
 import { hostPath } from '../core/files.js'
 import { Fatal } from '../core/log.js'
-import { hashCa } from '../core/tokens.js'
+import { decodeFields, encodeFields, hashCa } from '../core/tokens.js'
 import { type Connection, openConnection } from '../kubectl/connection.js'
 import { durationMs } from '../kubectl/flags.js'
 import { age, renderTable } from '../kubectl/table.js'
@@ -48,14 +48,14 @@ async function create(config: Config): Promise<void> {
     kind: 'Secret',
     type: 'bootstrap.kubernetes.io/token',
     metadata: { name: prefix + id, namespace: 'kube-system' },
-    stringData: {
+    data: encodeFields({
       'token-id': id,
       'token-secret': secret,
       description: config.str('description') ?? '',
       ...expiration,
       ...Object.fromEntries(usages.map((usage) => [`usage-bootstrap-${usage}`, 'true'])),
       'auth-extra-groups': groups.join(','),
-    },
+    }),
   })
   process.stdout.write(`K10${hashCa(connection.ca ?? '')}::${token}\n`)
 }
@@ -70,12 +70,13 @@ async function list(config: Config): Promise<void> {
   const all = await (await connect(config)).call<{ items: KubeObject[] }>('GET', path)
   const rows = all.items
     .filter((item) => item.metadata.name.startsWith(prefix))
-    .map(({ stringData: data }) => {
+    .map((item) => {
+      const data = decodeFields(item.data)
       const usages = Object.keys(data)
         .filter((key) => key.startsWith('usage-bootstrap-'))
         .map((key) => key.slice('usage-bootstrap-'.length))
       return [
-        data['token-id'],
+        data['token-id'] ?? '',
         data.expiration === undefined ? '<forever>' : formatTtl(data.expiration),
         data.expiration ?? '<never>',
         usages.sort().join(',') || '<none>',

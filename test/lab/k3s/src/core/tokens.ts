@@ -89,3 +89,15 @@ export function authorization(token: Token, user: 'node' | 'server'): string {
   if (token.bootstrap !== undefined) return `Bearer ${token.bootstrap}`
   return `Basic ${Buffer.from(`${user}:${token.password}`).toString('base64')}`
 }
+
+const recode = (fields: unknown, from: BufferEncoding, to: BufferEncoding): Record<string, string> =>
+  Object.fromEntries(
+    Object.entries(fields ?? {}).map(([name, value]) => [
+      name,
+      Buffer.from(String(value), from).toString(to),
+    ]),
+  )
+
+/** Converts between the fields of a bootstrap token and the `data` of its Secret. */
+export const encodeFields = (fields: Record<string, string>) => recode(fields, 'utf8', 'base64')
+export const decodeFields = (data: unknown) => recode(data, 'base64', 'utf8')

@@ -1,5 +1,5 @@
 import type { Config } from '../config/config.js'
-import { type Client, createClient } from '../core/client.js'
+import { type Client, createClient, HttpError } from '../core/client.js'
 import { readText } from '../core/files.js'
 import { Fatal, log, reason } from '../core/log.js'
 import { authorization, checkCaHash, parseToken } from '../core/tokens.js'
@@ -55,4 +55,23 @@ export async function connect(
       "Cluster CA certificate is not trusted by the host CA bundle, but the token does not include a CA hash. Use the full token from the server's node-token file to enable Cluster CA validation.",
     )
   return { client: createClient(base, { ca, authorization: authorization(parsed, user) }), ca }
+}
+
+/** Returns a client that presents the certificate of the kubelet, if there is one. If that is refused, it uses the token, as k3s does. */
+export function withNodeIdentity(
+  base: string,
+  { client, ca }: { client: Client; ca: string },
+  agentDir: string,
+): Client {
+  const [cert, key] = ['crt', 'key'].map((suffix) => readText(`${agentDir}/client-kubelet.${suffix}`))
+  if (!cert || !key) return client
+  const asNode = createClient(base, { ca, cert, key })
+  return {
+    ...client,
+    call: <T>(...request: Parameters<Client['call']>) =>
+      asNode.call<T>(...request).catch((error: unknown) => {
+        if (error instanceof HttpError && [401, 403].includes(error.status)) return client.call<T>(...request)
+        throw error
+      }),
+  }
 }

@@ -1,0 +1,54 @@
+import { randomInt } from 'node:crypto'
+import { defineModule, z } from 'tsplay'
+import { int, text } from 'tsplay/kit'
+import { getKind, mustKubectl } from 'tsplay/roles/kube_modules/lib/client.js'
+import { parseToken } from 'tsplay/roles/kube_ownership/lib/k3s/token.js'
+import { secretOf, selectorOf } from '../lib/credential.js'
+
+const args = z.strictObject({
+  node: text.describe('The name of the node.'),
+  token: text.nullable().default(null).describe('The join token that the node has. Default: a new one.'),
+  ttl: z
+    .string()
+    .regex(/^(0|(\d+(\.\d+)?[hms])+)$/, 'k3s_join_token_ttl must be a time such as 1h or 30m')
+    .default('0')
+    .describe('The time after which the token expires, such as 1h. 0 means never.'),
+  kubectl: text.describe('The kubectl command.'),
+  timeout: int.default(20).describe('The time limit of a request, in seconds.'),
+})
+type Args = z.output<typeof args>
+
+const random = (length: number): string => Array.from({ length }, () => randomInt(36).toString(36)).join('')
+
+const namespace = '--namespace=kube-system'
+
+export const k3sJoinToken = defineModule({
+  name: 'k3s_join_token',
+  doc: {
+    summary: 'Make the cluster accept the join token of a node, and no earlier one of that node',
+    description: 'Runs on a server. Returns the token as `text`, without the hash of the CA. Use `no_log`.',
+    examples: ['- k3s_join_token: { node: agent-1, kubectl: k3s kubectl }\n  no_log: true\n  register: join'],
+  },
+  args,
+  async probe(host, { node, token, kubectl, timeout }: Args) {
+    const found = await getKind({ host, kubectl, timeout }, ['secrets', namespace, '-l', selectorOf(node)])
+    return {
+      token: token === null ? `${random(6)}.${random(16)}` : parseToken(token).secret,
+      found: found ?? [],
+    }
+  },
+  diff({ node, ttl }, { token, found }) {
+    const secret = secretOf(token, node, ttl, Date.now())
+    const names = [...new Set([secret, ...found].map(({ metadata }) => metadata.name))]
+    const expires = [secret, ...found].some(({ data }) => 'expiration' in Object(data))
+    if (found.length === 1 && names.length === 1 && !expires) return undefined
+    return { summary: [`register the join token of ${node}`], data: { secret, names } }
+  },
+  async apply(host, { kubectl, timeout }, { data: { secret, names } }) {
+    const client = { host, kubectl, timeout }
+    await mustKubectl(client, ['delete', 'secret', ...names, namespace, '--ignore-not-found'])
+    await mustKubectl(client, ['create', '-f', '-'], [secret])
+    return {}
+  },
+  result: (_args, { token }) => ({ text: token }),
+})

@@ -1,0 +1,15 @@
+# k3s needs the token when the agent has no valid certificate, or no node. The API may pause while servers join.
+- name: Register the join token of the agent
+  k3s_join_token:
+    node: <%= k3s_node_name %>
+    token: <%= k3s_credential.token %>
+    ttl: <%= String(k3s_join_token_ttl ?? 0) %>
+    kubectl: <%= hostvars[k3s_join_token_host].k3s_kubectl %>
+    timeout: <%= 20 * cluster_timeout_factor %>
+  delegate_to: <%= k3s_join_token_host %>
+  no_log: true
+  register: k3s_join_token
+  until: "!k3s_join_token.failed"
+  retries: <%= 10 * cluster_timeout_factor %>
+  delay: 2
+  when: "['own', 'new'].includes(k3s_credential.kind) && !ansible_check_mode"

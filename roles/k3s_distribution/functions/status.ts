@@ -1,0 +1,25 @@
+import { pure } from 'tsplay'
+import { commandText, hostList } from 'tsplay/kit'
+import type { Variables } from 'tsplay/roles/k3s_cluster/interface.js'
+import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
+
+/** Returns the warnings of `status` for what a running cluster has kept, although a new one would not get it. */
+export const k3sKeptRisks = pure(
+  (servers: Hosts, agents: Hosts, hostvars: HostVars<Pick<Variables, 'k3s_actual'>>): string[] => {
+    const settings = servers.flatMap((host) => {
+      const found = hostvars[host]!.k3s_actual
+      return found?.role === 'server' ? [found.settings] : []
+    })
+    // Without an agent token, the servers accept no other password than their own.
+    const hasOnePassword = settings.some((each) => !each['agent-token'] && !each['agent-token-file'])
+    const holders = agents.filter((host) => {
+      const kind = hostvars[host]!.k3s_actual?.token_kind
+      return kind === 'server' || (kind === 'password' && hasOnePassword)
+    })
+    return holders.length === 0
+      ? []
+      : [
+          `the token of the servers, which gives full access, is on ${hostList(holders)}: run ${commandText('token')}, then ${commandText('backup')}`,
+        ]
+  },
+)
