@@ -71,16 +71,15 @@ export function k3sSecrets(round: number, address: string): Record<string, unkno
       `OTEL_EXPORTER_OTLP_HEADERS=authorization=Bearer ${plant('otel')}`,
       `license=${plant('lower')}`,
     ],
-    extra_server_args: [
-      `--etcd-s3-secret-key ${plant('s3key')} --etcd-s3-access-key=${plant('s3id')}`,
-      `--kube-apiserver-arg=oidc-client-secret=${plant('oidc')} --etcd-s3-endpoint=${login('s3url')}`,
-    ].join(' '),
-    extra_agent_args: `--kube-proxy-arg api-key=${plant('agentarg')}`,
     server_config_yaml: {
+      'etcd-s3-secret-key': plant('s3key'),
+      'etcd-s3-access-key': plant('s3id'),
+      'etcd-s3-endpoint': login('s3url'),
+      'kube-apiserver-arg': [`oidc-client-secret=${plant('oidc')}`],
       'etcd-s3-session-token': plant('session'),
       'etcd-s3-proxy': `http://${plant('s3proxy')}@${address}:3128`,
     },
-    agent_config_yaml: `kubelet-arg:\n  - bootstrap-password=${plant('kubelet')}\n`,
+    agent_config_yaml: `kubelet-arg:\n  - bootstrap-password=${plant('kubelet')}\nkube-proxy-arg: [api-key=${plant('agentarg')}]\n`,
     registries_config_yaml: {
       ...shared.registries_config_yaml,
       mirrors: { 'docker.io': { endpoint: [`${login('mirror')}:5000`] } },

@@ -73,6 +73,16 @@ export const k3sNextSettings = pure(
 
 export const k3sMasked = pure((settings: Settings): Settings => maskSecrets(settings))
 
+/** Returns the flags whose values hold a secret. A variable of the service's environment, such as `${KEY}`, is none. */
+export const k3sSecretFlags = pure((args: string): string[] => {
+  const flags = readFlags(args)
+  const isSecret = (name: string, value: unknown) =>
+    !/(^|=)\$(\w+|\{\w+\})$|:\$\{\w+\}@/.test(String(value)) && isMasked(maskSecrets({ [name]: value })[name])
+  return Object.entries(flags).flatMap(([name, values]) =>
+    listOf(values).some((value) => isSecret(name, value)) ? `--${name}` : [],
+  )
+})
+
 /** Replaces masked settings with their inventory values, and drops those that the inventory does not define. */
 export const k3sWithSecrets = pure((settings: Settings, config: Settings, args: string): Settings => {
   const given = mergeSources({ environment: {}, files: [config], flags: readFlags(args) }).settings

@@ -1,11 +1,4 @@
-- name: Check that no token is on the command line
-  assert:
-    code: wrong-setting
-    that: "!/--(agent-)?token[ =]/.test(k3s_args)"
-    fail_msg: every user of the host can read the arguments of a command
-    setting: "extra_<%= kube_is_server ? 'server' : 'agent' %>_args"
-    remedies:
-      - Set the token in `token` or in server_config_yaml
+- import_tasks: check-args.yaml
 
 # The bundled playbooks run these checks on all nodes up front, in which case they are skipped here.
 - name: Check that the settings of another installer are kept

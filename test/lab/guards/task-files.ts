@@ -75,8 +75,9 @@ const k3sCases: readonly Case[] = [
     vars: { k3s_joins: false, kube_running_servers: ['server-2'] },
   },
   {
-    title: 'a token on the command line',
+    title: 'a secret on the command line',
     tasks: 'k3s_service/main',
+    guard: 'check-args.yaml',
     vars: { k3s_args: '--token=visible', k3s_config: {} },
   },
   {

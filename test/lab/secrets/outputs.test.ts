@@ -77,6 +77,18 @@ it('shows no secret of a k3s cluster or its inventory in any output', async () =
   await tsplay('create', 0, first, 'cluster.yaml', '--output=jsonl')
   expect((await k3s.sh('server-1', 'grep -r PLANT1s3proxy /etc/rancher/k3s')).code).toBe(0)
 
+  const flags = '--etcd-s3-secret-key PLANT1flag --kube-apiserver-arg=oidc-client-secret=PLANT1arg'
+  const withFlags = inventory({ ...k3sSecrets(1, address), extra_server_args: flags })
+  expect(await tsplay('flags', 2, withFlags, 'cluster.yaml')).toContain(
+    '--etcd-s3-secret-key, --kube-apiserver-arg',
+  )
+  expect((await k3s.sh('server-1', 'grep -rl -e PLANT1flag -e PLANT1arg /etc')).text).toBe('')
+  // Another installer or an earlier release may have written them.
+  await k3s.sh(
+    'server-1',
+    `sed -i 's/^ExecStart=.*/& ${flags}/' /etc/systemd/system/k3s.service && systemctl daemon-reload`,
+  )
+
   // From here on, the markers of the first round are only on the hosts.
   const second = inventory({ ...k3sSecrets(2, address), k3s_disable: ['servicelb'] })
   const plan = await tsplay('check', 0, second, 'cluster.yaml', '--check')
