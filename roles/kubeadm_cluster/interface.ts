@@ -9,6 +9,8 @@ import type { NodeSettings, NodeState, Patch } from './lib/types.js'
 import type { kubeadmPlan } from './library/kubeadm_plan.js'
 
 export interface Params {
+  /** Whether the backup that is being restored has encrypted Secrets. */
+  kubeadm_backup_encrypts?: boolean
   /** Whether the plan must restart the runtime of this host. Default: false. */
   kubeadm_restarts_runtime?: boolean
   /** Whether the pause image of the new version is still unknown. Default: false. */

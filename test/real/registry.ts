@@ -85,6 +85,10 @@ export const registry = {
     'Amazon S3; a proxy; the role of an instance. TLS and listings of several pages only with a stand-in',
   ),
   'k3s-offsite-sqlite': k3s('a scheduled copy with rclone, and its restore on a new server', 'restic, rsync'),
+  'k3s-secrets': k3s(
+    'the tokens of agents and encrypted Secrets, with three servers: a reinstalled and a removed agent, a new token, a new CA, restores from S3 and from an older backup on empty servers, each with two restarts',
+    'a new client CA; a certificate that has really expired',
+  ),
   'k3s-objects': k3s(
     'manifests and charts: records of earlier releases, moves, failing and slow charts, HelmChartConfigs, private charts, random edits, a saved plan; a hand-over to an imitated Flux',
     'the real Flux and Argo CD; a server with Helm. The Helm controller of v1.35 and later, and `retry`, only in a model',

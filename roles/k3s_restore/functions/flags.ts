@@ -35,3 +35,11 @@ export const k3sRejoinProblem = pure(
     return `the service of ${name} has --server ${url}, but must join ${restored} after the restore: remove that flag from its unit, and run systemctl daemon-reload. Nothing was changed`
   },
 )
+
+/** Returns the [file, pattern, replacement] edits that change `secrets-encryption` in YAML files and on command lines. */
+export const k3sEncryptionEdits = pure((files: readonly string[], isOn: boolean): string[][] =>
+  files.flatMap((file) => [
+    [file, `^["']?secrets-encryption["']?[ \\t]*:.*$`, `secrets-encryption: ${isOn}`],
+    [file, '--secrets-encryption(=\\w+)?(?![\\w=-])', `--secrets-encryption=${isOn}`],
+  ]),
+)

@@ -22,7 +22,7 @@ export function savedSettings(archive: Buffer): Settings | undefined {
 
 /** The restore sets these itself, or they belong to the machine. */
 const isIgnored = (name: string): boolean =>
-  /^(server|cluster-init|(agent-)?token(-file)?|node-.*|flannel-iface)$/.test(name)
+  /^(server|cluster-init|(agent-)?token(-file)?|secrets-encryption|node-.*|flannel-iface)$/.test(name)
 
 /** The first name of the certificate is the address of the API, which new servers change. */
 const otherNames = (names: unknown): string => listOf(names).slice(1).join()

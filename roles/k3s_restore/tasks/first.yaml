@@ -46,6 +46,8 @@
       copy: { content: "<%= k3s_restore_id + ' reset ' + k3s_restore_started_at + '\\n' %>", dest: <%= k3s_restore_progress_file %>, mode: '0600' }
       diff: false
 
+- import_tasks: encryption.yaml
+
 - include_tasks: first-api.yaml
   when: k3s_is_node && inventory_hostname === k3s_restore_api_host
 

@@ -30,6 +30,8 @@
       copy: { content: "<%= k3s_restore_id + ' aside ' + k3s_restore_started_at + '\\n' %>", dest: <%= k3s_restore_progress_file %>, mode: '0600' }
       diff: false
 
+- import_tasks: encryption.yaml
+
 - import_tasks: password.yaml
   when: "!k3s_starts_before_api && inventory_hostname !== k3s_restore_api_host"
 

@@ -93,6 +93,8 @@ k3s_kept_token: <%= k3s_config_dir %>/.tsplay-restore-token
 k3s_restore_changes_ca: >-
   <%= k3s_restore_token !== null && k3s_current_token !== null && k3s_restore_token.split('::')[0] !== k3s_current_token.split('::')[0] %>
 k3s_token_changes: <%= k3sTokenChanges({ k3s_restore_token, k3s_current_token, k3s_servers, hostvars }) %>
+# Whether the restored data needs secrets-encryption. Null if the cluster keeps its own data.
+k3s_restore_encrypts: <%= fromJson(hostvars[k3s_restore_server].k3s_restored_encryption?.stdout ?? 'null') %>
 # Use the restored server's own address, because the cluster endpoint may route to a server that is down.
 k3s_rejoin_url: <%= k3sUrl(k3sCertifiedAddress(kube_addresses[k3s_restore_server], k3s_restore_server, hostvars), k3s_listen_port) %>
 k3s_rejoin_problem: <%= k3sRejoinProblem({ facts, inventory_hostname, k3s_restore_server, kube_server_names }) %>

@@ -22,7 +22,11 @@ export interface Found {
 /** The result of the module kube_installation. */
 export interface Installations {
   readonly k3s: Installation
-  readonly kubeadm: Found & { readonly control_plane: boolean }
+  readonly kubeadm: Found & {
+    readonly control_plane: boolean
+    /** Set if its API server has the file that `kubeadm_encrypt_secrets` creates. */
+    readonly encrypts?: boolean
+  }
   readonly other: Text
   readonly hostname: string
   readonly machine_id: Text
@@ -57,6 +61,7 @@ export const kubeadmScript = `for part in pki/ca.crt tsplay/${formerCasFile}; do
 for part in kubelet.conf manifests/kube-apiserver.yaml tsplay tsplay/state; do
   [ ! -e "${dir}/$part" ] || echo "exists $part"
 done
+if grep -qs 'encryption-provider-config=${dir}/pki/encryption.yaml' ${dir}/manifests/kube-apiserver.yaml; then echo 'exists encryption'; fi
 [ ! -r ${dir}/kubelet.conf ] || sed -n 's/^ *server: */server /p' ${dir}/kubelet.conf
 if [ -r ${kubeletCertificate} ]; then
   echo 'file ${kubeletCertificate}'
@@ -78,6 +83,7 @@ export function readOthers(lines: readonly string[]): Omit<Installations, 'k3s'>
     kubeadm: {
       present: isNode || has('tsplay/state'),
       control_plane: has('manifests/kube-apiserver.yaml'),
+      ...(has('encryption') && { encrypts: true }),
       cluster,
       node: nodeNameIn(files.get(kubeletCertificate)),
       server: values('server')[0] ?? null,

@@ -12,7 +12,7 @@ kubeadm_kubelet_config: {}
 kubeadm_kubelet_args: {}
 kubeadm_patches: []
 kubeadm_files: {}
-kubeadm_encrypt_secrets: false
+kubeadm_encrypt_secrets: null
 kubeadm_external_ca: false
 kubeadm_etcd_group: etcd
 

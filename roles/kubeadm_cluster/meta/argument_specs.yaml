@@ -15,7 +15,7 @@ argument_specs:
       kubeadm_kubelet_args: { type: dict, default: {}, description: 'Flags of the kubelet, without their dashes.' }
       kubeadm_patches: { type: list, elements: dict, default: [], description: 'Patches of kubeadm, each with target, patch and type (strategic, merge or json).' }
       kubeadm_files: { type: dict, default: {}, no_log: true, description: 'Files in /etc/kubernetes/pki/tsplay of servers, which the API server can read. The values are text, or data that is written as YAML.' }
-      kubeadm_encrypt_secrets: { type: bool, default: false, description: Encrypt Secrets in etcd. Only for a new cluster. }
+      kubeadm_encrypt_secrets: { type: bool, description: 'Encrypt Secrets in etcd. It cannot change later. Default: true for a new cluster, otherwise the state of the cluster or its backup.' }
       kubeadm_external_ca: { type: bool, default: false, context: { place: first server }, description: 'Keep the keys of cluster_ca_dir on your machine, which then signs all certificates. Only for a new cluster.' }
       kubeadm_etcd_group: { type: str, default: etcd, context: { place: first server }, description: 'The group of the separate etcd hosts. If it is missing or equals the servers, these run etcd.' }
       kubeadm_schedulable: { type: bool, context: { place: servers }, description: 'For a server: whether it runs your pods. Default: if it is also in the group of agents, or if there are no agents.' }

@@ -23,5 +23,9 @@
     kube_status_members: <%= kubeadmStatusMembers({ kube_answers, kubeadm_has_etcd, kubeadm_requests, kubeadm_servers, ansible_play_hosts, hostvars }) %>
   run_once: true
 
+- name: Look for risks that the cluster has kept
+  set_fact: { kube_status_risks: "<%= kubeadmKeptRisks(kubeadm_servers, hostvars, kubeadm_cluster_config, hostvars[kubeadm_servers[0]].kubeadm_encrypt_secrets ?? null) %>" }
+  run_once: true
+
 - include_role: { name: kubeadm_etcd, tasks_from: status }
   when: kubeadm_etcd_hosts.length > 0

@@ -50,6 +50,7 @@ export function translate(host: string, read: Read): Settings {
   const vxlanMode = read<string>('calico_vxlan_mode', 'Always')
   const balancerName = balancer && read('apiserver_loadbalancer_domain_name', balancer.address)
   const release = read<unknown>('kube_version', undefined)
+  const encrypts = read<unknown>('kube_encrypt_secret_data', undefined)
   return present({
     distribution: 'kubeadm',
     kubeadm_version: release === undefined ? undefined : String(release),
@@ -76,7 +77,7 @@ export function translate(host: string, read: Read): Settings {
     kubeadm_service_subnet: read('kube_service_addresses', '10.233.0.0/18'),
     kubeadm_dns_domain: read('dns_domain', read('cluster_name', undefined)),
     kubeadm_image_repository: read('kubeadm_image_repo', read('kube_image_repo', undefined)),
-    kubeadm_encrypt_secrets: isOn(read('kube_encrypt_secret_data', false)),
+    kubeadm_encrypt_secrets: encrypts === undefined ? undefined : isOn(encrypts),
     kubeadm_cluster_config: {
       apiServer: {
         ...component(

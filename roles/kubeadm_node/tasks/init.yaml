@@ -12,7 +12,7 @@
 - name: Create the cluster
   kubeadm_step:
     src: init.sh
-    argv: ["<%= kubeadmIgnoredChecks({ kubeadm_settings }) %>", "<%= kubeadm_encrypt_secrets ? 'encrypt' : 'plain' %>"]
+    argv: ["<%= kubeadmIgnoredChecks({ kubeadm_settings }) %>", "<%= kubeadm_settings.encrypts ? 'encrypt' : 'plain' %>"]
     before: { begun: init, etcd_dir: <%= kubeadm_wanted.etcd_dir %> }
     after: <%= kubeadm_joined_state %>
     installation: <%= kubeadm_installation %>

@@ -22,6 +22,9 @@
   delegate_to: localhost
   become: false
 
+- name: Take the encryption of Secrets from the backup
+  set_fact: { kubeadm_backup_encrypts: <%= kubeadm_restore_manifest.settings?.kubeadm_encrypt_secrets === 'true' %> }
+
 - name: Find out whether the servers are empty
   set_fact: { kubeadm_rebuilds: "<%= kubeadm_has_etcd && (kubeadm_servers_are_empty || kubeadmResumesRebuild(kubeadm_servers, hostvars)) %>" }
   vars: { kubeadm_servers_are_empty: "<%= vars.kube_owner?.state === 'none' && kubeServersAreEmpty(kube_spec, kube_state) %>" }

@@ -135,7 +135,7 @@ describe('validation before an upgrade', () => {
         {
           airgap_dir: releases,
           token: 'mistyped',
-          server_config_yaml: `cluster-cidr: 10.99.0.0/16\nsecrets-encryption: true\n${config}`,
+          server_config_yaml: `cluster-cidr: 10.99.0.0/16\nsecrets-encryption: false\n${config}`,
         },
         {
           'server-1': { k3s_version: newestVersion },
@@ -156,7 +156,7 @@ describe('validation before an upgrade', () => {
       'server-3 runs v1.33.10+k3s1 and cannot go back to v1.33.5+k3s1',
       'server-3 and server-1 have different values of disable-network-policy',
       'cluster-cidr of the cluster is 10.42.0.0/16, and k3s cannot change it to 10.99.0.0/16',
-      'the servers run without secrets-encryption',
+      'without secrets-encryption the servers cannot read them',
       'the token in the inventory is not the token of the cluster',
     ])
       expect(message).toContain(expectedText)

@@ -37,7 +37,7 @@ export async function verify(cluster: ExampleCluster): Promise<void> {
 export async function stopped(cluster: ExampleCluster): Promise<void> {
   await cluster.play('stop')
   const settings = parse(String(cluster.vars.server_config_yaml ?? '')) ?? {}
-  const changed = { 'cluster-domain': 'other', 'secrets-encryption': !settings['secrets-encryption'] }
+  const changed = { 'cluster-domain': 'other', 'secrets-encryption': false }
   await cluster.refuses(
     ['unsupported-change', 'cluster-domain', 'secrets-encryption'],
     'cluster',

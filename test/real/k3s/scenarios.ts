@@ -10,6 +10,7 @@ import { secretsSteps } from '../objects/packaged.js'
 import { objectsScenario } from '../objects/scenario.js'
 import { traefikSteps } from '../objects/traefik.js'
 import { offsiteScenario } from '../offsite/scenario.js'
+import { secretSteps } from '../offsite/secrets.js'
 import { earlierSteps } from '../shared/earlier.js'
 import { ExampleCluster } from './example.js'
 import { installDatabase, installSqlite, removeNameServers } from './services.js'
@@ -69,11 +70,21 @@ export const k3sScenarios = {
   'k3s-broken': scenarioOf('broken'),
   'k3s-random': scenarioOf('random'),
   'k3s-backups': scenarioOf('backups'),
-  'k3s-earlier': scenarioOf('apply', earlierSteps),
+  'k3s-earlier': scenarioOf(
+    'apply',
+    earlierSteps.flatMap((step) =>
+      step === 'earlierBackup' ? [step, 'earlierOnEmptyServers', 'sharedToken'] : step,
+    ),
+  ),
   'k3s-tutorial': tutorialScenario(testedBuild.program),
   'k3s-losses': k3sLosses,
   'k3s-offsite-etcd': offsiteScenario('etcd'),
   'k3s-offsite-sqlite': offsiteScenario('sqlite'),
+  'k3s-secrets': {
+    ...offsiteScenario('etcd'),
+    lab: { nodes: 5, servers: 3, k3s: options.k3s },
+    steps: secretSteps,
+  },
   'k3s-objects': objectsScenario(true),
   'k3s-encrypted': { ...packaged, steps: secretsSteps },
   'k3s-traefik': { ...packaged, steps: traefikSteps },

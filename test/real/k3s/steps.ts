@@ -17,6 +17,8 @@ import * as operations from './operations.js'
 import { create } from './operations.js'
 import * as recovery from './recovery.js'
 import { checkRelease } from './release.js'
+import { earlierOnEmptyServers } from './secrets.js'
+import { sharedToken } from './tokens.js'
 import { keepsDefaults } from './topologies.js'
 
 export const steps: Readonly<Record<string, (cluster: ExampleCluster) => Promise<void>>> = {
@@ -33,6 +35,8 @@ export const steps: Readonly<Record<string, (cluster: ExampleCluster) => Promise
   offline,
   missingReplica,
   tokenWithBrokenAgent,
+  earlierOnEmptyServers,
+  sharedToken,
   blockedPods: createWithBlockedPods,
   random: (cluster) =>
     randomOperations({

@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import type { Cluster } from '../driver/cluster.js'
 import { eventually } from '../driver/eventually.js'
 import type { LossyCluster } from '../losses/cluster.js'
+import { readStatus } from '../shared/status.js'
 
 const config = '/etc/rancher/k3s/config.yaml'
 
@@ -79,9 +80,9 @@ export async function removedAgent(cluster: Cluster): Promise<void> {
 }
 
 /** Agents with the token of the servers keep it, until the remedy of `status` replaces it. */
-export async function sharedToken(cluster: LossyCluster): Promise<void> {
+export async function sharedToken(cluster: Cluster): Promise<void> {
   const isReported = async () =>
-    (await cluster.status()).warnings.some((text) => /agent-1.* token/.test(text))
+    (await readStatus(cluster)).warnings.some((text) => /agent-1.* token/.test(text))
   const exposed = secretPart(await serverToken(cluster))
   const before = await processes(cluster)
   await cluster.tsplay(['apply', '--yes'])

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { appendFileSync, cpSync, readdirSync, writeFileSync } from 'node:fs'
+import { appendFileSync, cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { hasCgroupV1 } from '../../lab/inventory.js'
 import { k3sHosts } from '../../lab/k3s/hosts.js'
@@ -8,12 +8,12 @@ import { waitFor } from '../../lab/run.js'
 import type { Cluster } from '../driver/cluster.js'
 import { eventually } from '../driver/eventually.js'
 import { latestBackup } from '../shared/backups.js'
-import { busybox, createCanaries } from '../shared/canaries.js'
+import { busybox, createCanaries, secret } from '../shared/canaries.js'
+import { readStatus } from '../shared/status.js'
 
 /** Creates a cluster, killing the run once during init and once while the second server joins. */
 export async function killed(cluster: Cluster): Promise<void> {
   const [first, second] = cluster.servers as [string, string]
-  cluster.set({ kubeadm_encrypt_secrets: true })
   await cluster.kill('cluster', first, '/var/lib/etcd/member/snap/db', /./)
   await cluster.kill('cluster', second, '/var/lib/etcd/member/snap/db', /./)
   await cluster.play('cluster')
@@ -115,6 +115,35 @@ export async function move(cluster: Cluster): Promise<void> {
   for (const host of cluster.hosts) await cluster.lab.fresh(host)
   await cluster.play('cluster')
   await restore(cluster)
+}
+
+/** A cluster without encryption keeps that state. So does its backup, also in a new cluster that encrypts. */
+export async function plainBackup(cluster: Cluster): Promise<void> {
+  const freshHosts = () => Promise.all(cluster.hosts.map((host) => cluster.lab.fresh(host)))
+  const isReadable = async () => {
+    await cluster.play('backup')
+    return readFileSync(join(latestBackup(cluster), 'snapshot')).includes(secret)
+  }
+  await freshHosts()
+  await cluster.play('cluster', '{"kubeadm_encrypt_secrets":false}')
+  await createCanaries(cluster)
+  await cluster.changesNothing('cluster')
+  assert.match(String((await readStatus(cluster)).warnings), /not encrypted/)
+  assert.ok(await isReadable())
+  const plain = latestBackup(cluster)
+
+  await freshHosts()
+  await cluster.play('cluster')
+  await createCanaries(cluster)
+  assert.ok(!(await isReadable()))
+  await cluster.play(
+    'restore',
+    `backup=${plain}`,
+    `confirm=${cluster.vars.cluster_context}`,
+    'other_cluster=true',
+  )
+  await cluster.play('cluster')
+  assert.ok(await isReadable())
 }
 
 /** Installs the real k3s from TSPLAY_LAB_K3S on hosts that previously ran kubeadm. */

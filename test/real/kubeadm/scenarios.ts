@@ -112,7 +112,8 @@ export const kubeadmScenarios = {
   'kubeadm-shards': scenarioOf({ servers: 1, steps: 'prepare create shards reset' }),
   'kubeadm-single': scenarioOf({
     servers: 1,
-    steps: 'create abandoned addons secrets certificates driver reboot badFlags api-down backup restore move',
+    steps:
+      'create abandoned addons secrets certificates driver reboot badFlags api-down backup restore move plainBackup',
   }),
   'kubeadm-in-use': scenarioOf({
     servers: 1,

@@ -85,6 +85,10 @@ export class LossyCluster extends Cluster {
       })
     await this.reinstall(this.hosts)
     await this.tsplay(['apply', '--yes'])
+    await this.addData()
+  }
+
+  async addData(): Promise<void> {
     await this.sh(keeper, `mkdir -p ${directoryOf(this)} && echo paid >${directoryOf(this)}/invoice`)
     await this.kubectl(`apply -f - <<'END'\n${volumeManifest(this, keeper)}\nEND`)
     const secret = {

@@ -10,7 +10,7 @@ import { bucket, keys } from './store.js'
 const folder = 'shop'
 const remote = (name: string): string => `:s3:${bucket}/${folder}/${name}`
 
-const bucketSettings = ({ store }: Site) => ({
+export const bucketSettings = ({ store }: Site) => ({
   'etcd-s3-endpoint': store.endpoint,
   'etcd-s3-insecure': true,
   'etcd-s3-bucket': bucket,
@@ -62,6 +62,7 @@ export const etcdSteps: Record<string, (site: Site) => Promise<void>> = {
     const { cluster, store } = site
     await cluster.create(['server-1'], [keeper], {
       cluster_backup_interval: '1m',
+      token: 'the-token-of-the-inventory',
       ...withS3(bucketSettings(site)),
     })
     await cluster.lab.install('server-1', 'curl')

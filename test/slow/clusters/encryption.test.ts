@@ -29,7 +29,7 @@ afterAll(resetHosts)
 it('enables encryption on a cluster that was created without it', async () => {
   const encrypted = { 'secrets-encryption': true }
   const enable = ['secrets-encryption', '-e', 'enable=true'] as const
-  expect(failures(await run({}, 'cluster'))).toBe('')
+  expect(failures(await run({ 'secrets-encryption': false }, 'cluster'))).toBe('')
   const secret = { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'old' }, data: { a: btoa('kept') } }
   await k3s.sh('server-1', `echo '${JSON.stringify(secret)}' | k3s kubectl apply -f -`)
   expect(failures(await run({}, ...enable))).toContain('add secrets-encryption: true')

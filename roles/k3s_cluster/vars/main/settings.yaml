@@ -27,8 +27,14 @@ k3s_wants_etcd: <%= !k3s_external_database && (k3s_servers.length > 1 || k3s_ser
 
 # The desired config.yaml, excluding the token and the join URL, and the drop-in with the node's initial labels and taints.
 k3s_wanted_config: "<%= kube_is_server ? vars.k3s_wanted_server_config : k3s_node_config %>"
-k3s_wanted_server_config: >-
+# The encryption comes last, where a restore appends it.
+k3s_wanted_server_config: "<%= { ...k3s_inventory_server_config, ...k3s_encryption_settings } %>"
+k3s_inventory_server_config: >-
   <%= k3sServerSettings({ k3s_server_switches, k3s_node_config, k3s_disabled, k3s_apiserver_args, api_endpoint, api_vip, k3s_user_config }, k3s_snapshot_settings) %>
+k3s_encryption_settings: >-
+  <%= k3sEncryptionSettings({
+    k3s_given_settings, k3s_external_database, servers: [...k3s_live_servers, ...k3s_servers], own: kube_own_facts?.k3s ?? null, hostvars
+  }) %>
 k3s_snapshot_settings: "<%= k3s_is_voter ? k3sSnapshotSettings(vars.cluster_backup_interval, vars.cluster_backup_retention) : {} %>"
 k3s_registration: "<%= { 'node-label+': kubeKubeletLabels({ kube_wanted_labels }), 'node-taint+': cluster_node_taints ?? [] } %>"
 # The effective { settings, environment } after this run has configured the node.

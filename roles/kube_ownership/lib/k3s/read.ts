@@ -28,6 +28,8 @@ export interface Installation extends Installed, Effective {
   readonly backup_timer?: boolean
   /** Set if an agent has the setting `token`. */
   readonly token_kind?: Token['kind']
+  /** Set if the data directory has keys for the encryption of Secrets. */
+  readonly encryption_keys?: boolean
   readonly data_dir: string
   readonly datastore: 'etcd' | 'sqlite' | 'external' | null
   readonly cluster: Identity | null
@@ -186,6 +188,9 @@ export function installationOf(host: HostFiles): Installation {
     ...(service?.role === 'agent' &&
       Boolean(effective.settings.token) && { token_kind: parseToken(String(effective.settings.token)).kind }),
     ...(values('exists').includes(`${configDir}/tsplay-backup`) && { backup_timer: true }),
+    ...(values('exists').includes(`${dataDir}/server/cred/encryption-config.json`) && {
+      encryption_keys: true,
+    }),
     problem: problems[0] ?? null,
     settings,
     environment: maskEnvironment(effective.environment),

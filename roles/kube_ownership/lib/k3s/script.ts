@@ -67,7 +67,7 @@ print_data() {
   printf 'data %s\\n' "$1"
   # shellcheck disable=SC3013 # dash, bash and busybox ash have it
   [ ! "$1" -ef ${defaultDataDir} ] || printf 'default %s\\n' "$1"
-  for part in server/db/etcd/member server/db/state.db; do
+  for part in server/db/etcd/member server/db/state.db server/cred/encryption-config.json; do
     [ ! -e "$1/$part" ] || printf 'exists %s\\n' "$1/$part"
   done
   [ ! -r "$1/server/token" ] || grep -q '[^[:space:]]' "$1/server/token" || printf 'empty %s\\n' "$1/server/token"

@@ -33,10 +33,11 @@ kubeadm_url: <%= kubeUrl({ api_endpoint, api_port }) %>
 # The addresses of this node, comma-separated for dual stack.
 kubeadm_node_ip: <%= cluster_node_ip ?? kubeadmDefaultAddress({ facts, kube_addresses, inventory_hostname, api_vip }) %>
 
+kubeadm_encrypts: <%= kubeadm_encrypt_secrets ?? vars.kubeadm_backup_encrypts ?? kubeadmEncrypts(kubeadm_servers, hostvars, kubeadm_cluster_config) %>
 kubeadm_cluster_document: >-
   <%= kubeadmClusterDocument({
     kubeadm_cluster_config, kubeadm_url, api_vip, kubeadm_pod_subnet, kubeadm_service_subnet, kubeadm_dns_domain, kubeadm_image_repository,
-    kubeadm_encrypt_secrets, kubeadm_etcd_addresses
+    kubeadm_encrypt_secrets: kubeadm_encrypts, kubeadm_etcd_addresses
   }) %>
 # All settings that determine the configuration of this node (NodeSettings in lib/types.ts).
 kubeadm_settings:
@@ -51,7 +52,7 @@ kubeadm_settings:
   install: <%= kubeadm_install %>
   bin: <%= kubeadm_bin %>
   network: <%= kubeadm_pod_network %>
-  encrypts: <%= kubeadm_encrypt_secrets %>
+  encrypts: <%= kubeadm_encrypts %>
   externalCa: <%= kubeadm_has_external_ca %>
   cluster: <%= kubeadm_cluster_document %>
   proxy: <%= kubeadm_proxy_config %>

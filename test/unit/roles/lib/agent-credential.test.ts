@@ -41,7 +41,7 @@ it.each([
   [`K10aa::${own}`, {}, 0],
 ])('status judges an agent with %s, and servers with %j', (token, settings, count) => {
   const hostvars = {
-    s: { k3s_actual: { role: 'server', settings } },
+    s: { k3s_actual: { role: 'server', settings }, k3s_user_config: { 'secrets-encryption': false } },
     a: { k3s_actual: { role: 'agent', token_kind: parseToken(token).kind } },
   }
   expect(k3sKeptRisks(['s'], ['a'], hostvars as never)).toHaveLength(count)
