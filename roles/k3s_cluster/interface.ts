@@ -1,3 +1,4 @@
+import type { TimerSettings } from 'tsplay/roles/kube_backup/lib/schedule.js'
 import type { Variables as Shared } from 'tsplay/roles/kube_cluster/interface.js'
 import type { ResultOf } from 'tsplay/roles/kube_cluster/lib/result.js'
 import type { Hosts, Settings, TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
@@ -135,6 +136,7 @@ export interface Variables {
   k3s_etcd_servers: Shared['kube_etcd_servers']
   k3s_external_database: Shared['kube_external_database']
   k3s_has_etcd: Shared['kube_has_etcd']
+  k3s_timer_settings: TimerSettings
   k3s_host_files: Shared['kube_host_files']
   k3s_host_packages: Shared['kube_host_packages']
   k3s_host_ports: Shared['kube_host_ports']

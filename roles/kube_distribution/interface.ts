@@ -15,6 +15,8 @@ export interface Results {
   kube_cluster_info: ClusterInfo | null
   kube_outside_info: { results?: readonly (ClusterInfo & { item: string })[] } | null
   kube_status_members: {
+    /** The problems of NetworkPolicies that nothing enforces. */
+    policies?: readonly string[]
     problems?: readonly string[]
     warnings?: readonly string[]
     agentless?: readonly EtcdMember[]
@@ -22,7 +24,7 @@ export interface Results {
   }
   /** Warnings about former defaults that the cluster still has. */
   kube_status_risks: readonly string[]
-  kube_status_backups: { age?: number | null; problem?: Text }
+  kube_status_backups: { age?: number | null; problem?: Text; warning?: Text }
   kube_status_cache: { stdout?: string }
   kube_status_log: { cause: Text; errors: readonly string[] }
   kube_digests: readonly string[]

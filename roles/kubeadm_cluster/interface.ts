@@ -1,3 +1,4 @@
+import type { Schedule } from 'tsplay/roles/kube_backup/lib/schedule.js'
 import type { Variables as Shared } from 'tsplay/roles/kube_cluster/interface.js'
 import type { ResultOf } from 'tsplay/roles/kube_cluster/lib/result.js'
 import type { Hosts, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
@@ -9,7 +10,7 @@ import type { NodeSettings, NodeState, Patch } from './lib/types.js'
 import type { kubeadmPlan } from './library/kubeadm_plan.js'
 
 export interface Params {
-  /** Whether the backup that is being restored has encrypted Secrets. */
+  /** Whether the backup that is being restored has encrypted Secrets. Default: the state of the cluster. */
   kubeadm_backup_encrypts?: boolean
   /** Whether the plan must restart the runtime of this host. Default: false. */
   kubeadm_restarts_runtime?: boolean
@@ -51,6 +52,7 @@ export interface Variables {
   kubeadm_etcd_users: Hosts
   kubeadm_found: Found | null
   kubeadm_has_etcd_hosts: boolean
+  kubeadm_schedule: Schedule
   kubeadm_has_external_ca: boolean
   kubeadm_hosts: Hosts
   kubeadm_installation: { bin: string; kubectl: string; etcd_dir: string; timeout: number }

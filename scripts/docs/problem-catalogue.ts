@@ -22,6 +22,7 @@ export const consentCodes: Catalogue = {
     'Set `cgroup_driver_drain`, and change one host at a time.',
   ],
   'needs-reboot': ['The host must reboot.', 'Reboot it, or set `node_prep_reboot` for a new host.'],
+  'network-policy': ['The pod network ignores a NetworkPolicy.', 'Install a component that enforces it.'],
   'no-snapshot': ['No server can take a snapshot.', 'Start one, or set `k3s_upgrade_snapshot: false`.'],
   'not-confirmed': ['The cluster would lose its present data.', 'Add `--confirm NAME`.'],
   'not-removed': [
@@ -130,7 +131,10 @@ export const problemCodes: Catalogue = {
     'Correct the cause, and repeat it.',
   ],
   runtime: ['The container runtime does not work.', 'Read its log, and start it.'],
-  'scheduled-backup': ['A scheduled backup has failed, or is overdue.', 'Read its log on the server.'],
+  'scheduled-backup': [
+    'A scheduled backup has failed, lacked space, or is overdue.',
+    'Read its log on the server.',
+  ],
   'second-cluster': ['An empty server could create a second cluster.', 'Make all servers reachable.'],
   'servers-lost': ['Agents remain, but no server has the cluster.', 'Run `restore` with a backup.'],
   skipped: ['A node has missed a run.', 'Run `apply`.'],

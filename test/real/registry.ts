@@ -106,7 +106,7 @@ export const registry = {
   ),
 
   'kubeadm-daily': kubeadm(
-    '**in CI:** check mode, create, verify, packets through ufw, users, wrong backups, an agent that downloads from an HTTPS server and a registry, scale with a PodDisruptionBudget, a plan while the API server restarts, reset',
+    '**in CI:** check mode, create, verify, packets through ufw, users, wrong backups, the default backup, an ignored NetworkPolicy, an agent that downloads from an HTTPS server and a registry, scale with a PodDisruptionBudget, a plan while the API server restarts, reset',
     'dl.k8s.io and registry.k8s.io themselves',
   ),
   'kubeadm-single': kubeadm(

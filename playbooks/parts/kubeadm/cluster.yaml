@@ -47,7 +47,7 @@
       when: kubeadm_plan.init.includes(inventory_hostname) && !ansible_check_mode
 
 - name: Schedule the backups
-  hosts: <%= kubeadmTimerHosts(kubeadm_servers, hostvars) %>
+  hosts: <%= kubeadm_servers %>
   become: true
   gather_facts: false
   roles: [kubeadm_cluster]

@@ -27,6 +27,8 @@
   tasks:
     - include_role: { name: kubeadm_reset }
 
+    - include_role: { name: kubeadm_backup, tasks_from: reset }
+
 - name: Remove etcd from its hosts
   hosts: <%= kubeadm_etcd_users %>
   become: true

@@ -26,7 +26,7 @@
 - import_playbook: routes.yaml
 
 - name: Schedule the backups
-  hosts: <%= kubeadmTimerHosts(kubeadm_servers.filter(host => kube_joining.includes(host)), hostvars) %>
+  hosts: <%= kubeadm_servers.filter(host => kube_joining.includes(host)) %>
   become: true
   gather_facts: false
   roles: [kubeadm_cluster]

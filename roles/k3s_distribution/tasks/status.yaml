@@ -25,6 +25,6 @@
 
 - name: Check the scheduled backups
   kube_schedule_state: >-
-    <%= { ...k3sScheduleSource(facts.k3s), interval: vars.cluster_backup_interval ?? null, ...(vars.k3s_upload_failure && { copy_failure: vars.k3s_upload_failure }) } %>
+    <%= { ...k3sScheduleSource(facts.k3s, k3s_timer_settings), ...(vars.k3s_upload_failure && { copy_failure: vars.k3s_upload_failure }) } %>
   when: facts.k3s.role === 'server' && ['etcd', 'sqlite'].includes(facts.k3s.datastore)
   register: kube_status_backups

@@ -151,7 +151,7 @@ const timeText = (seconds: number): string => new Date(seconds * 1000).toISOStri
 function table(snapshots: readonly Snapshot[]): string[] {
   if (snapshots.length === 0)
     return [
-      'The servers have no snapshots. To schedule them, set cluster_backup_interval.',
+      'The servers have no snapshots yet.',
       `For the backups on your machine, run ${commandText('backups')}`,
     ]
   const rows = snapshots.map(({ name, host, bytes, time, datastore }) => [

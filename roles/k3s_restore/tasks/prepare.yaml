@@ -2,7 +2,7 @@
 - name: Prepare an empty host
   when: k3s_is_new_server
   block:
-    - import_role: { name: k3s_service, tasks_from: check-args }
+    - import_role: { name: k3s_cluster, tasks_from: check-args }
 
     - import_role: { name: preflight }
       vars: &release { k3s_version: <%= k3s_new_release %>, k3s_release: <%= k3s_new_release %> }

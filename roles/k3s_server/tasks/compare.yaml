@@ -6,4 +6,4 @@
 - import_role: { name: k3s_service, tasks_from: compare }
 
 - include_role: { name: k3s_sqlite, tasks_from: check-schedule }
-  when: (vars.cluster_backup_interval ?? null) !== null
+  when: Object.values(k3s_timer_settings).some(value => (value ?? null) !== null)

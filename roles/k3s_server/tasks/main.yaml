@@ -40,4 +40,4 @@
 
 - name: Schedule the backups
   include_tasks: backups.yaml
-  when: (vars.cluster_backup_interval ?? null) !== null || facts.k3s.backup_timer === true
+  when: (!k3s_has_etcd && !k3s_external_database) || facts.k3s.backup_timer === true

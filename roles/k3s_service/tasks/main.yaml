@@ -1,4 +1,4 @@
-- import_tasks: check-args.yaml
+- import_role: { name: k3s_cluster, tasks_from: check-args }
 
 # The bundled playbooks run these checks on all nodes up front, in which case they are skipped here.
 - name: Check that the settings of another installer are kept

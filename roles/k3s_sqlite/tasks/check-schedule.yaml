@@ -7,7 +7,7 @@
   when: k3s_timer_command !== null && k3s_has_etcd
 
 - name: Check that the server can run the timer
-  when: k3s_needs_timer
+  when: k3s_needs_timer && !k3s_schedule.isDefault
   block:
     - name: Check for systemd
       assert:

@@ -1,6 +1,9 @@
 # With etcd, k3s takes the backups itself: see k3sSnapshotSettings.
+- import_tasks: find-program.yaml
+  when: k3s_needs_timer && k3s_may_lack_timer && facts.init === 'systemd'
+
 - name: Schedule the backups of SQLite
-  when: k3s_needs_timer
+  when: k3s_needs_timer && (!k3s_may_lack_timer || Boolean(vars.k3s_sqlite_program?.stdout))
   block:
     - name: Create the directory of the backup scripts
       file: { path: <%= k3s_timer_scripts %>, state: directory, mode: '0700' }

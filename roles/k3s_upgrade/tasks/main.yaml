@@ -11,7 +11,7 @@
   when: k3s_may_lose_settings
 
 # Each node checks this again in its turn, but by then others have changed.
-- include_role: { name: k3s_service, tasks_from: check-args }
+- include_role: { name: k3s_cluster, tasks_from: check-args }
   when: "!k3s_keeps_settings && k3sSecretFlags(k3s_args).length > 0"
 
 - name: Choose the version

@@ -8,7 +8,7 @@ export interface Interval {
 }
 
 export const intervalRule =
-  'must be minutes or hours that divide an hour or a day, such as 30m or 6h, or 1d or 7d'
+  'must be minutes or hours that divide an hour or a day, such as 30m or 6h, or 1d, 7d or off'
 
 const minutesOf: Readonly<Record<string, number>> = { m: 1, h: 60, d: 1440, w: 10_080 }
 const words = new Map([
@@ -33,3 +33,6 @@ export function parseInterval(value: unknown): Interval | null {
     return { seconds, cron: `0 */${hours} * * *`, calendar: `00/${hours}:00` }
   return 60 % minutes === 0 ? { seconds, cron: `*/${minutes} * * * *`, calendar: `*:00/${minutes}` } : null
 }
+
+/** YAML reads `off` as false. */
+export const isOff = (value: unknown): boolean => /^(off|false)$/i.test(String(value).trim())

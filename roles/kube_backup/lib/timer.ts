@@ -7,16 +7,24 @@ export interface Timer {
   readonly timeout: number
   /** Whether a missed backup runs at the next boot. The script must then work before Kubernetes has started. */
   readonly isPersistent?: boolean
+  /** See `Schedule`. */
+  readonly isDefault?: boolean
 }
 
 /** Returns the units that run a backup script. */
 export function timerUnits(
   script: string,
-  { schedule, argv, timeout, isPersistent }: Timer,
+  { schedule, argv, timeout, isPersistent, isDefault }: Timer,
 ): { dest: string; content: string }[] {
   const command = ['/bin/sh', script, ...argv.map(String)].map(unitWord).join(' ')
   const units = {
-    service: ['[Service]', 'Type=oneshot', `ExecStart=${command}`, `TimeoutStartSec=${timeout}`],
+    service: [
+      '[Service]',
+      'Type=oneshot',
+      ...(isDefault ? ['Environment=BY_DEFAULT=yes'] : []),
+      `ExecStart=${command}`,
+      `TimeoutStartSec=${timeout}`,
+    ],
     timer: [
       '[Timer]',
       `OnCalendar=${schedule}`,

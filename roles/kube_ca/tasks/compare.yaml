@@ -7,3 +7,4 @@
 
 - name: Check that the server has no other CAs
   kube_ca_files: { source: <%= kube_ca_request %>, present: <%= kube_ca_current.stdout %> }
+  register: kube_ca_compared

@@ -1,6 +1,7 @@
 import type { Finding } from 'tsplay'
 import { type Problem, wrongSetting } from 'tsplay/kit'
 import { commandWithEtcd, credentialProblems, timeoutProblems } from 'tsplay/roles/kube_backup/lib/command.js'
+import { isOff } from 'tsplay/roles/kube_backup/lib/interval.js'
 import { scheduleProblems } from 'tsplay/roles/kube_backup/lib/schedule.js'
 import { type Cluster, noEffect, refusal } from './cluster.js'
 import { settingsOfK3s } from './components.js'
@@ -23,18 +24,20 @@ function intervalProblems(server: string, cluster: Cluster): Problem[] {
   return scheduleProblems(interval?.value, retention?.value, ownSettings(server, cluster))
 }
 
-function commandProblems(server: string, { settingOf, distribution, servers }: Cluster): Problem[] {
+function commandProblems(server: string, cluster: Cluster): Problem[] {
+  const { settingOf, distribution, servers } = cluster
   const read = (name: string): unknown => settingOf(server, name)?.value
   const isSet = (name: string): boolean =>
     settingOf(server, name) !== undefined && read(name) !== null && read(name) !== ''
   if (!isSet('cluster_backup_command')) return []
   if (distribution === 'k3s' && servers.size > 1) return [commandWithEtcd()]
-  if (!isSet('cluster_backup_interval') && (distribution === 'k3s' || !isSet('kubeadm_backup_schedule')))
+  const isExternal = ownSettings(server, cluster)['datastore-endpoint'] && !isSet('kubeadm_backup_schedule')
+  if (isExternal || isOff(read('cluster_backup_interval')))
     return [
       wrongSetting(
         'cluster_backup_command',
-        "'cluster_backup_command' needs an interval",
-        'Also set cluster_backup_interval: 6h',
+        `'cluster_backup_command' never runs, because ${isExternal ? 'the database is external' : 'cluster_backup_interval is off'}`,
+        'Remove the command',
       ),
     ]
   return [

@@ -70,10 +70,11 @@
     problems:
       pool-size: <%= vars.kube_pools?.problems ?? [] %>
       control-plane: <%= kube_status_members.problems ?? [] %>
+      network-policy: <%= kube_status_members.policies ?? [] %>
       chart: <%= kube_status_chart_problems %>
       scheduled-backup: <%= kube_status_schedules.problems %>
     backup_age: <%= kube_status_schedules.age %>
-    warnings: <%= [...kube_status_members.warnings ?? [], ...vars.kube_status_risks ?? [], ...kubeFirewallWarnings(ansible_play_hosts, hostvars), ...kubeStrandedClaims(hostvars[kube_status_answered]?.kube_status_volumes)] %>
+    warnings: <%= [...kube_status_members.warnings ?? [], ...vars.kube_status_risks ?? [], ...kube_status_schedules.warnings, ...kubeFirewallWarnings(ansible_play_hosts, hostvars), ...kubeStrandedClaims(hostvars[kube_status_answered]?.kube_status_volumes)] %>
     said: <%= kube_status_said %>
     asked: <%= kube_servers.some(host => ansible_play_hosts_all.includes(host)) %>
     agentless: <%= kube_status_members.agentless ?? [] %>

@@ -3,25 +3,7 @@ import { commandText } from 'tsplay/kit'
 import { manifestHead } from 'tsplay/roles/kube_backup/lib/manifest-head.js'
 import { type Timer, timerUnits } from 'tsplay/roles/kube_backup/lib/timer.js'
 import { alignColumns } from 'tsplay/roles/kube_cluster/lib/table.js'
-import type { Hosts, HostVars, TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
-import type { HostFacts } from 'tsplay/roles/kubeadm_cluster/lib/types.js'
-
-/** Returns the servers that should have the timer, or still have it. */
-export const kubeadmTimerHosts = pure(
-  (
-    servers: Hosts,
-    hostvars: HostVars<{
-      kubeadm_backup_schedule?: Text
-      cluster_backup_interval?: Text
-      facts: Partial<HostFacts>
-    }>,
-  ): Hosts =>
-    servers.filter((host) => {
-      const server = hostvars[host]!
-      const hasTimer = 'facts' in server && server.facts.kubeadm?.state.backup_timer !== undefined
-      return hasTimer || (server.kubeadm_backup_schedule ?? server.cluster_backup_interval ?? null) !== null
-    }),
-)
+import type { Hosts, HostVars, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
 
 /** Returns the units of the timer, and the start of each manifest. scheduled.sh adds the fields that may change. */
 export const kubeadmTimerFiles = pure(
@@ -50,7 +32,7 @@ export const kubeadmBackupList = pure((servers: Hosts, hostvars: Lists) => {
     time: each.name.replace(/T(..)(..)/, 'T$1:$2:'),
   }))
   const rows = snapshots.map(({ time, host, name }) => [time, host, name])
-  const none = 'The servers have no snapshots. To schedule them, set cluster_backup_interval.'
+  const none = 'The servers have no snapshots yet.'
   return { snapshots, lines: rows.length > 0 ? alignColumns([['TIME', 'ON', 'NAME'], ...rows]) : [none] }
 })
 

@@ -6,7 +6,7 @@
   when: kubeadm_backup_calendar !== null
 
 - name: Remove the schedule
-  when: kubeadm_backup_calendar === null
+  when: kubeadm_backup_calendar === null && facts.kubeadm.state.backup_timer !== undefined
   block:
     - include_role: { name: kube_backup, tasks_from: remove-timer }
       vars: { kube_timer_scripts: /etc/kubernetes/tsplay/backup }

@@ -1,5 +1,6 @@
 - name: Check the schedule of the backups
   inspect: { script: 'systemd-analyze calendar -- "$1" 2>&1 >/dev/null || true', argv: [<%= kubeadm_backup_calendar %>] }
+  when: kubeadm_backup_schedule !== null
   register: kubeadm_calendar
 
 - name: Refuse an invalid schedule
@@ -9,6 +10,7 @@
     setting: kubeadm_backup_schedule
     fail_msg: "kubeadm_backup_schedule is not a systemd calendar event, such as daily: <%= kubeadm_calendar.stdout %>"
     quiet: true
+  when: kubeadm_backup_schedule !== null
 
 - name: Record the timer
   kubeadm_step: { after: { backup_timer: 'yes' }, installation: <%= kubeadm_installation %> }

@@ -13,11 +13,12 @@ kubeadm_backup_manifest:
   server: <%= inventory_hostname %>
   settings: "<%= kubeadm_state.fixed ? fromJson(kubeadm_state.fixed) : kubeadmDataSettings(vars.kubeadm_cluster_reading) %>"
 
-kubeadm_backup_calendar: <%= kubeadm_backup_schedule ?? kubeBackupCalendar(vars.cluster_backup_interval) %>
+kubeadm_backup_calendar: <%= kubeadm_schedule.calendar %>
 kubeadm_schedule_problems: <%= kubeScheduleProblems(vars.cluster_backup_interval, vars.cluster_backup_retention, { kubeadm_backup_schedule }) %>
 kubeadm_copy_command: <%= kubeBackupCommand(vars.cluster_backup_command, vars.cluster_backup_credentials, vars.cluster_backup_command_timeout) %>
 kubeadm_backup_timer:
   schedule: <%= kubeadm_backup_calendar %>
+  isDefault: <%= kubeadm_schedule.isDefault %>
   argv: <%= [kubeadm_backup_host_dir, vars.cluster_backup_retention ?? kubeadm_backup_retention, kubeadm_node_name, ...kubeadm_kubectl_argv] %>
   timeout: <%= kubeadm_timeout * 10 + (kubeadm_copy_command?.timeout ?? 0) %>
 kubeadm_backup_timer_origin:
@@ -25,3 +26,4 @@ kubeadm_backup_timer_origin:
   server: <%= inventory_hostname %>
   addresses: <%= kubeadm_servers.map(host => kube_addresses[host]) %>
 kubeadm_backups: <%= kubeadmBackupList(kubeadm_servers, hostvars) %>
+kubeadm_has_other_backups: <%= (vars.kubeadm_other_backups?.results ?? []).some(result => Boolean(result.stdout)) %>

@@ -30,7 +30,6 @@ kubeadm_data=$(sed -n 's/^etcd_dir //p' /etc/kubernetes/tsplay/state 2>/dev/null
 [ ! -d "\${kubeadm_data:-${defaultEtcdDir}}/member" ] || echo data
 [ ! -r /run/tsplay-kubeadm/lock ] || flock -n /run/tsplay-kubeadm/lock true || echo busy
 [ ! -e /var/lib/kubelet/pki/kubelet-server-current.pem ] || echo serving
-[ ! -e /etc/systemd/system/tsplay-backup.timer ] || ! systemctl is-failed --quiet tsplay-backup || echo backup_failed
 if [ -r /etc/kubernetes/tsplay/state ]; then
   say kubeadm_state; cat /etc/kubernetes/tsplay/state
   say kubeadm_ca; [ ! -e /etc/kubernetes/pki/ca.crt ] || sha256sum </etc/kubernetes/pki/ca.crt
@@ -62,7 +61,6 @@ fi`,
       etcd_dir: state.etcd_dir ?? found?.etcd_dir ?? (hasBegun ? defaultEtcdDir : null),
       has_data: found ? found.etcd_dir !== null : markers.includes('data'),
       busy: markers.includes('busy'),
-      ...(markers.includes('backup_failed') && { backup_failed: true }),
       ca: first('kubeadm_ca')?.slice(0, 64) ?? null,
       kubelet_files: first('kubeadm_kubelet')?.slice(0, 64) ?? null,
       edited: all('kubeadm_edited'),

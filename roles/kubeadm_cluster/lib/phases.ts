@@ -71,7 +71,7 @@ export function phasesOf(hosts: readonly PlannedHost[], plan: Plan): Phase[] {
   const etcd: Change = { host: plan.api_host, action: plan.saves ? 'snapshot' : 'none' }
   return [
     phase('kubeadm-create', plan.init, newNode('create')),
-    { name: 'kubeadm-etcd', changes: plan.changes_etcd ? [etcd] : [] },
+    { name: 'kubeadm-etcd', changes: plan.changes_etcd || plan.saves ? [etcd] : [] },
     { name: 'kubeadm-runtime', changes: [] },
     phase('kubeadm-control-plane', [...plan.upgrade, ...plan.configure], controlPlaneChange),
     phase('kubeadm-upload', plan.upload, ({ host }) => ({ host, action: 'configure', note: upload })),

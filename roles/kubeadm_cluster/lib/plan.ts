@@ -24,6 +24,8 @@ export interface PlanRequest {
   readonly joinable: readonly string[] | null
   readonly answers: readonly (ClusterInfo & { readonly host: string })[]
   readonly etcd: boolean
+  /** Whether tsplay runs etcd on separate hosts. */
+  readonly etcd_hosts?: boolean
   /** Whether to discard manual edits to the manifests. */
   readonly force: boolean
   /** Whether a restore creates its temporary cluster. */
@@ -127,7 +129,7 @@ export function planCluster(request: PlanRequest): Plan {
     init: names(init ? [init] : []),
     api_host: init?.host ?? clusterInfo?.host ?? servers[0]?.host ?? request.servers[0]!,
     answer: clusterInfo,
-    saves: etcd && clusterInfo !== null && begins ? backup : null,
+    saves: (etcd || request.etcd_hosts) && clusterInfo !== null && begins ? backup : null,
     upgrade: names([...new Set([...(applyHost ? [applyHost] : []), ...upgrade])]),
     applies: applyHost?.host ?? null,
     configure: names(configure),

@@ -48,8 +48,6 @@ export interface KubeadmFacts extends Installed {
   readonly has_data: boolean
   /** Whether a step of an earlier run is still running. */
   readonly busy: boolean
-  /** Whether the last scheduled backup has failed. */
-  readonly backup_failed?: boolean
   /** The SHA-256 hashes of the CA certificate and of the kubelet's drop-ins. */
   readonly ca: Text
   readonly kubelet_files: Text

@@ -23,6 +23,7 @@ export const kubeadmPlan = defineControl({
       .array(z.looseObject({}))
       .describe('The results of `kubeadm_cluster_info`, each with its `host`.'),
     etcd: bool.default(true).describe('Whether the servers run etcd.'),
+    etcd_hosts: bool.default(false).describe('Whether tsplay runs etcd on separate hosts.'),
     force: bool.default(false).describe('Discard edits of the manifests of the control plane.'),
     rebuilds: bool.default(false).describe('Whether a restore creates its temporary cluster.'),
   }),

@@ -14,6 +14,7 @@
     joinable: <%= vars.kubeadm_selected ?? null %>
     answers: <%= kube_answers %>
     etcd: <%= kubeadm_has_etcd %>
+    etcd_hosts: <%= kubeadm_has_etcd_hosts %>
     force: <%= toBool(vars.force ?? false) %>
     rebuilds: <%= groups.kube_rebuilt !== undefined %>
   run_once: true

@@ -24,6 +24,8 @@ export const kubeadmStatusMembers = pure(
     kube_answers: readonly ServerAnswer[]
     kubeadm_has_etcd: boolean
     kubeadm_requests?: { stdout_lines?: readonly string[] }
+    kubeadm_policies?: { stdout_lines?: readonly string[] }
+    kubeadm_pod_network?: string
     kubeadm_servers: Hosts
     ansible_play_hosts: Hosts
     hostvars: HostVars<{
@@ -37,11 +39,10 @@ export const kubeadmStatusMembers = pure(
       .filter((host) => input.ansible_play_hosts.includes(host))
       .flatMap((host) => {
         const hostVars = input.hostvars[host]!
-        const { state, edited, found, backup_failed: backupFailed } = hostVars.facts.kubeadm
+        const { state, edited, found } = hostVars.facts.kubeadm
         return [
           state.begun && `the step ${state.begun} is unfinished: repeat its playbook`,
           (state.joined || found) && hostVars.kube_cluster_info?.error,
-          backupFailed && 'the last scheduled backup has failed: see journalctl -u tsplay-backup',
           ...(found?.errors ?? []),
           state.joined &&
             state.control_plane !== hostVars.kubeadm_wanted.control_plane &&
@@ -53,6 +54,7 @@ export const kubeadmStatusMembers = pure(
     return {
       agentless,
       warnings: pendingRequests(input.kubeadm_requests?.stdout_lines ?? []),
+      policies: ignoredPolicies(input.kubeadm_policies?.stdout_lines ?? [], input.kubeadm_pod_network),
       voters: Object.fromEntries(servers.map(({ name, voter }) => [name, voter])),
       problems: [
         ...serverProblems,
@@ -74,5 +76,19 @@ function pendingRequests(lines: readonly string[]): string[] {
   return [
     `the kubelet's certificate request is pending on ${pending.map(([user]) => user.split(':')[2]).join(', ')}, so kubectl logs and exec can fail. ` +
       `Check it with kubectl describe csr, and run kubectl certificate approve ${pending.map(([, name]) => name).join(' ')}`,
+  ]
+}
+
+/** The images of the components that add NetworkPolicies to another pod network. */
+const enforcers = /kube-network-policies|kube-router|calico[/-]node|cilium|antrea/
+
+/** Names the NetworkPolicies that nothing enforces. Each line has KIND NAMESPACE/NAME IMAGES. */
+function ignoredPolicies(lines: readonly string[], network: string | undefined): string[] {
+  const rows = lines.map((line) => line.split(' '))
+  const names = rows.flatMap(([kind, name]) => (kind === 'NetworkPolicy' ? name! : []))
+  if (names.length === 0 || rows.some(([, , ...images]) => enforcers.test(images.join()))) return []
+  const listed = `${names.slice(0, 3).join(', ')}${names.length > 3 ? ` and ${names.length - 3} more` : ''}`
+  return [
+    `the pod network ${network} enforces no NetworkPolicy, so all traffic passes despite ${listed}: install kube-network-policies with cluster_manifests`,
   ]
 }

@@ -9,6 +9,9 @@
     kube_digests: "<%= facts.kubeadm.state.joined ? [facts.kubeadm.kubelet_files, facts.kubeadm.state.kubelet ?? ''] : [] %>"
 
 - name: Check the scheduled backups
-  kube_schedule_state: { prefix: "<%= vars.kubeadm_backup_host_dir ?? '/var/backups/kubeadm' %>/", interval: "<%= vars.cluster_backup_interval ?? null %>" }
+  kube_schedule_state:
+    prefix: <%= vars.kubeadm_backup_host_dir ?? '/var/backups/kubeadm' %>/
+    interval: <%= kubeadm_schedule.interval %>
+    is_default: <%= kubeadm_schedule.isDefault %>
   register: kube_status_backups
-  when: facts.kubeadm.role === 'server' && Boolean(facts.kubeadm.state.backup_timer ?? vars.cluster_backup_interval)
+  when: facts.kubeadm.role === 'server' && Boolean(facts.kubeadm.state.backup_timer ?? kubeadm_schedule.calendar)

@@ -6,10 +6,21 @@ import { unitWord } from 'tsplay/roles/kube_ownership/lib/unit-word.js'
 import type { Change, Request } from 'tsplay/roles/kube_state/lib/request.js'
 import { argumentList } from 'tsplay/roles/kubeadm_cluster/lib/documents.js'
 import type { HostFacts } from 'tsplay/roles/kubeadm_cluster/lib/types.js'
-import { labelOf, parseLook } from '../lib/look.js'
+import { hasMember, labelOf, parseLook } from '../lib/look.js'
+import { currentRelease, isOlderRelease } from '../lib/release.js'
 import type { EtcdHost, EtcdRequest, Server, Step, Wanted } from '../lib/types.js'
 
 const pki = '/etc/tsplay-etcd/pki'
+
+/** Returns `kubeadm_etcd_version`. Without it, members keep their newest version, and a new cluster gets the current one. */
+export const kubeadmEtcdRelease = pure(
+  (given: unknown, hosts: Hosts, hostvars: HostVars<{ readonly kubeadm_etcd_look?: TaskResult }>): string => {
+    if ((given ?? null) !== null) return String(given).replace(/^v?/, 'v')
+    const looks = hosts.map((host) => parseLook(hostvars[host]!.kubeadm_etcd_look?.stdout ?? ''))
+    const running = looks.flatMap((look) => (hasMember({ look }) && look.release) || [])
+    return running.reduce((a, b) => (isOlderRelease(a, b) ? b : a), running[0] ?? currentRelease)
+  },
+)
 
 /** Returns the member of a host. The first members of the cluster are not in the unit, so a new member restarts no other. */
 export const kubeadmEtcdWanted = pure(

@@ -4,6 +4,7 @@ import { commandText } from 'tsplay/kit'
 import type { LoopResult } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { Results } from 'tsplay/roles/kube_distribution/interface.js'
 import { answerOf, hasMember, labelOf, parseLook } from '../lib/look.js'
+import { currentRelease, isOlderRelease } from '../lib/release.js'
 
 /** Adds the members of the etcd hosts and their problems to `kube_status_members`. `now` is in seconds. */
 export const kubeadmEtcdStatus = pure(
@@ -42,6 +43,19 @@ export const kubeadmEtcdStatus = pure(
           `etcd has the alarm ${alarm}${alarm === 'NOSPACE' ? `: run ${commandText('backup', { defragment: true })}` : ''}`,
       ),
     ]
-    return { ...status, agentless: members, problems: [...problems, ...(status.problems ?? [])] }
+    const old = hosts
+      .map(({ look }) => look?.release)
+      .find((release) => release && isOlderRelease(release, currentRelease))
+    const warnings = old
+      ? [
+          `etcd ${old} lacks later fixes: set kubeadm_etcd_version to ${currentRelease} or later, and run ${commandText('apply')}`,
+        ]
+      : []
+    return {
+      ...status,
+      agentless: members,
+      problems: [...problems, ...(status.problems ?? [])],
+      warnings: [...(status.warnings ?? []), ...warnings],
+    }
   },
 )

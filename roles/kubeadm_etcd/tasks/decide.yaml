@@ -3,11 +3,11 @@
   ignore_unreachable: true
   when: kubeadm_is_etcd_host
 
+- import_tasks: look.yaml
+
 - name: Describe the member
   set_fact: { kubeadm_etcd_member: <%= kubeadm_etcd_wanted %> }
   when: kubeadm_is_etcd_host
-
-- import_tasks: look.yaml
 
 - name: Plan the steps of etcd
   kubeadm_etcd_plan:

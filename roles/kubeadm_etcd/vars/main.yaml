@@ -1,5 +1,5 @@
 kubeadm_is_etcd_host: <%= kubeadm_etcd_hosts.includes(inventory_hostname) %>
-kubeadm_etcd_release: <%= String(kubeadm_etcd_version).replace(/^v?/, 'v') %>
+kubeadm_etcd_release: <%= kubeadmEtcdRelease(kubeadm_etcd_version, kubeadm_etcd_hosts, hostvars) %>
 kubeadm_etcd_url: <%= kubeadm_etcd_mirror %>/<%= kubeadm_etcd_release %>
 kubeadm_etcd_arch: <%= facts.arch %>
 kubeadm_etcd_archive: etcd-<%= kubeadm_etcd_release %>-linux-<%= kubeadm_etcd_arch %>.tar.gz

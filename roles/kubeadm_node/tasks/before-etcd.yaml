@@ -1,5 +1,5 @@
 - include_tasks: check-etcd.yaml
-  when: "!ansible_check_mode"
+  when: kubeadm_plan.changes_etcd && !ansible_check_mode
 
 - include_role: { name: kubeadm_backup, tasks_from: save }
   vars: { kubeadm_saved_in: '/var/lib/tsplay-kubeadm/<%= kubeadm_plan.saves %>' }

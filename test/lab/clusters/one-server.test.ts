@@ -1,6 +1,7 @@
-import { readdirSync, rmSync } from 'node:fs'
+import { execFileSync } from 'node:child_process'
+import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, beforeAll, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { isSlow } from '../../slow.js'
 import { k3sHosts } from '../k3s/hosts.js'
 import { openLab } from '../lab.js'
@@ -83,16 +84,53 @@ it.each(['verify', ...(isSlow ? otherCommands : [])])(
   },
 )
 
-it('a schedule needs a program for SQLite and restarts nothing, and a reset removes its timer', async () => {
-  const schedule = () => play(inventory, 'cluster', '-e', 'cluster_backup_interval=7d')
-  const timers = async () => (await k3s.sh('server-1', 'systemctl list-timers --no-legend "tsplay*"')).text
-  const before = await processes()
-  await k3s.sh('server-1', 'chmod a-x /usr/bin/python3')
-  expect(failures(await schedule())).toContain('Install the package sqlite3')
-  await k3s.sh('server-1', 'chmod a+x /usr/bin/python3')
-  expect(failures(await schedule())).toBe('')
-  expect(await timers()).toMatch(/^Mon .*tsplay-backup.timer/)
-  expect(await processes()).toEqual(before)
-  expect(failures(await play(inventory, 'reset', '-e', 'confirm=tsplay-lab'))).toBe('')
-  expect(await timers()).toBe('')
+describe('scheduled backups', () => {
+  const sh = async (script: string) => (await k3s.sh('server-1', script)).text
+  const timers = () => sh('systemctl list-timers --no-legend "tsplay*"')
+  const schedule = (interval: string) =>
+    play(inventory, 'cluster', '-e', `cluster_backup_interval=${interval}`)
+
+  it('run by default, unless they would leave under 20 % of the disk free', async () => {
+    const directory = '/var/lib/rancher/k3s/server/tsplay'
+    const backUp = () => sh(`systemctl start tsplay-backup 2>/dev/null; ls ${directory} | grep -c scheduled`)
+    expect(await timers()).toMatch(/(00|12):00:00 .*tsplay-backup.timer/)
+    await sh(`mkdir -p ${directory}; mount -t tmpfs -o size=10M backups ${directory}`)
+    expect(await backUp()).toBe('1\n')
+    await sh(`fallocate -l 8M ${directory}/other`)
+    expect(await backUp()).toBe('1\n')
+    expect(failures(await play(inventory, 'status', '-e', 'strict=true'))).toContain('the disk is too full')
+    await sh(`umount ${directory}`)
+  })
+
+  it('can be turned off, and only a given schedule needs a program for SQLite', async () => {
+    expect([failures(await schedule('off')), await timers()]).toEqual(['', ''])
+    await sh('chmod a-x /usr/bin/python3')
+    expect([failures(await play(inventory, 'cluster')), await timers()]).toEqual(['', ''])
+    expect((await play(inventory, 'status')).output).toContain('no backups are scheduled')
+    expect(failures(await schedule('7d'))).toContain('Install the package sqlite3')
+    await sh('chmod a+x /usr/bin/python3')
+  })
+
+  it('restart nothing, and a reset removes their timer', async () => {
+    const before = await processes()
+    expect(failures(await schedule('7d'))).toBe('')
+    expect(await timers()).toMatch(/^Mon .*tsplay-backup.timer/)
+    expect(await processes()).toEqual(before)
+    expect(failures(await play(inventory, 'reset', '-e', 'confirm=tsplay-lab'))).toBe('')
+    expect(await timers()).toBe('')
+  })
+})
+
+it('a new cluster gets no client CA with a chain', async () => {
+  const dir = mkdtempSync(join(backups, 'pki-'))
+  const names = ['server-ca', 'client-ca', 'request-header-ca', 'etcd/server-ca', 'etcd/peer-ca']
+  const script = `new='openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes'
+$new -subj /CN=root -keyout root-ca.key -out root-ca.crt; mkdir etcd
+for name; do $new -subj "/CN=$(echo $name | tr / -)" -CA root-ca.crt -CAkey root-ca.key -keyout $name.key -out $name.crt; done
+cat root-ca.crt >>etcd/server-ca.crt`
+  execFileSync('sh', ['-ec', script, 'sh', ...names], { cwd: dir, stdio: 'pipe' })
+  expect(failures(await play(inventory, 'apply', '--yes', '-e', `cluster_ca_dir=${dir}`))).toContain(
+    'etcd/server-ca.crt',
+  )
+  expect((await k3s.sh('server-1', 'test -e /var/lib/rancher/k3s/server')).code).toBe(1)
 })

@@ -293,3 +293,11 @@ it("kubeadm's timer runs the command without its lock, on a backup without the c
   const script = `sh ${home}/scheduled.sh /srv/backups 0 node sh ${home}/kubectl && cd /srv/copy && sha256sum --quiet -c SHA256SUMS && ! grep -r hunter2`
   expect(await k3s.sh('agent-1', script)).toEqual({ code: 0, text: '' })
 })
+
+it("kubeadm's default backups delete only each other", async () => {
+  const home = '/etc/kubernetes/tsplay/backup'
+  const backUp = `sleep 1; BY_DEFAULT=yes sh ${home}/scheduled.sh /srv/small 1 node sh ${home}/kubectl`
+  const script = `set -e; rm -r ${home}/copy; mkdir /srv/small; mount -t tmpfs -o size=10M backups /srv/small
+cp -r /srv/backups/* /srv/small; ${backUp}; ${backUp}; cd /srv/small; ls | wc -l; ls */by-default | wc -l; ls -d $(ls ../backups) | wc -l`
+  expect(await k3s.sh('agent-1', script)).toEqual({ code: 0, text: '2\n1\n1\n' })
+})

@@ -36,8 +36,11 @@ function server(replaced: Record<string, string> = {}) {
   return {
     dir,
     database,
-    backUp: (shell = 'dash', keep = '2') =>
-      spawnSync(shell, [`${scripts}/scheduled.sh`, dir, keep, '60', 'k3s'], { env, encoding: 'utf8' }),
+    backUp: (shell = 'dash', keep = '2', BY_DEFAULT = '') =>
+      spawnSync(shell, [`${scripts}/scheduled.sh`, dir, keep, '60', 'k3s'], {
+        env: { ...env, BY_DEFAULT },
+        encoding: 'utf8',
+      }),
     backups: () => readdirSync(`${dir}/tsplay`),
   }
 }
@@ -103,7 +106,6 @@ describe.skipIf(!hasPrograms).each([
 })
 
 it.skipIf(!hasPrograms).each([
-  ['more free space', { df: 'echo; echo disk 100000 95000 5000' }, {}],
   ['install sqlite3', { python3: 'exit 127', sqlite3: 'exit 127' }, {}],
   ['more than 60 s', { timeout: 'exit 124' }, {}],
   ['token is empty', {}, { token: '\n' }],
@@ -114,4 +116,24 @@ it.skipIf(!hasPrograms).each([
   const before = backups()
   expect(backUp()).toMatchObject({ status: 1, stderr: expect.stringContaining(message) })
   expect(backups()).toEqual(before)
+})
+
+it.skipIf(!hasPrograms).each([
+  ['', 5000, 75],
+  ['', 6000, 0],
+  ['yes', 20_000, 75],
+  ['yes', 21_000, 0],
+])('with BY_DEFAULT=%s and %i of 100000 KiB free, it ends with %i', (byDefault, free, status) => {
+  const { backUp, backups } = server({ df: `echo; echo disk 100000 0 ${free}` })
+  const before = backups()
+  expect(backUp('dash', '0', byDefault).status).toBe(status)
+  expect(backups().length - before.length).toBe(status === 0 ? 1 : 0)
+})
+
+it.skipIf(!hasPrograms)('a default backup deletes only other default backups', () => {
+  const { dir, backUp, backups } = server()
+  writeFileSync(`${dir}/tsplay/${old[1]}/by-default`, '')
+  expect(backUp('dash', '1', 'yes').status).toBe(0)
+  expect(backups()).toEqual(['db-v1.33.0+k3s1', old[0], expect.stringMatching(/v1\.34\.2/)])
+  expect(readdirSync(`${dir}/tsplay/${backups()[2]}`)).toContain('by-default')
 })

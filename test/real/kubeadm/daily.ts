@@ -114,5 +114,6 @@ export async function reset(cluster: Cluster): Promise<void> {
   await cluster.refuses('other-distribution', 'reset', cluster.confirmation, 'distribution=k3s')
   await cluster.play('reset', cluster.confirmation)
   await eventually(async () => assert.equal((await cluster.onAll(leftovers(cluster))).join(''), ''))
+  assert.equal(await cluster.sh(cluster.servers[0]!, 'find /var/backups -name by-default'), '')
   await cluster.changesNothing('reset', cluster.confirmation)
 }

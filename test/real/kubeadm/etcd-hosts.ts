@@ -70,6 +70,13 @@ export async function etcdCreate(cluster: Cluster): Promise<void> {
   assert.equal(await cluster.sh('server-1', 'pgrep -x etcd || true'), '')
 }
 
+/** Without a version in the inventory, the members keep theirs. */
+export async function etcdKept(cluster: Cluster): Promise<void> {
+  setEtcd(cluster, first, { kubeadm_etcd_version: undefined })
+  await cluster.changesNothing('cluster')
+  assert.match((await readStatus(cluster)).warnings.join(), /kubeadm_etcd_version/)
+}
+
 /** Cuts a member off, and replaces it with another host, which downloads etcd. */
 export async function etcdReplace(cluster: Cluster): Promise<void> {
   await cluster.lab.cut('agent-2')

@@ -23,7 +23,7 @@ import { patch } from './patch.js'
 import { plain } from './plain.js'
 import { PlannedCluster } from './plans.js'
 import { registry } from './registry.js'
-import { schedule } from './schedule.js'
+import { safeDefaults, schedule } from './schedule.js'
 import { secrets } from './secrets.js'
 import { abandoned, prepare, shards } from './shards.js'
 import * as sources from './sources.js'
@@ -43,6 +43,7 @@ const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
   resetWithoutApi,
   restartingApi,
   schedule,
+  safeDefaults,
   secrets,
   ...adoption,
   ...changes,
@@ -63,7 +64,7 @@ interface Outline {
 
 /** The steps that leave the canaries as they are, check them themselves, or leave no whole cluster. */
 const withoutCanaries =
-  'authorities person prepare shards check again plan verify verifyInTerminal packets wrongBackups storedBackup backup reset etcdReset resetWithoutApi release cutAgent withoutAgent random'.split(
+  'authorities person prepare shards check again plan verify verifyInTerminal packets wrongBackups storedBackup safeDefaults backup reset etcdReset resetWithoutApi release cutAgent withoutAgent random'.split(
     ' ',
   )
 const ClusterOfRun = options.plans ? PlannedCluster : Cluster
@@ -107,7 +108,7 @@ export const kubeadmScenarios = {
   'kubeadm-daily': scenarioOf({
     servers: 1,
     steps:
-      'check create again plan verifyInTerminal packets person wrongBackups storedBackup scale restartingApi reset',
+      'check create again plan verifyInTerminal packets person wrongBackups storedBackup safeDefaults scale restartingApi reset',
   }),
   'kubeadm-shards': scenarioOf({ servers: 1, steps: 'prepare create shards reset' }),
   'kubeadm-single': scenarioOf({
@@ -142,7 +143,7 @@ export const kubeadmScenarios = {
     servers: 1,
     spares: 4,
     steps:
-      'etcdCreate again etcdReplace etcdRebooted etcdReboot etcdRepair etcdRenew backup restore etcdLost etcdServer etcdReset',
+      'etcdCreate etcdKept etcdReplace etcdRebooted etcdReboot etcdRepair etcdRenew backup restore etcdLost etcdServer upgrade etcdReset',
   }),
   'kubeadm-random': scenarioOf({ servers: 1, steps: 'create random' }),
   'kubeadm-ubuntu': scenarioOf({

@@ -3,9 +3,42 @@ import { basename } from 'node:path'
 import type { Cluster } from '../driver/cluster.js'
 import { eventually } from '../driver/eventually.js'
 import { latestBackup } from '../shared/backups.js'
-import { expectRecentBackup } from '../shared/status.js'
+import { expectRecentBackup, readStatus } from '../shared/status.js'
 
 const directory = '/var/backups/kubeadm'
+
+export const backupsOn = async (cluster: Cluster, host: string): Promise<string[]> =>
+  (await cluster.sh(host, `ls ${directory}`)).match(/^\d{4}-.*/gm) ?? []
+
+/** Runs the timer's service, on a disk of its own: that of the lab may be too full. */
+export const backUpOnSmallDisk = (cluster: Cluster, host: string): Promise<string> =>
+  cluster.sh(
+    host,
+    `mkdir -p ${directory} && mount -t tmpfs -o size=200M backups ${directory} && systemctl start tsplay-backup`,
+  )
+
+/** The default timer saves a backup, but none that leaves under 20 % free. The status names that, and an ignored NetworkPolicy. */
+export async function safeDefaults(cluster: Cluster): Promise<void> {
+  const [server] = cluster.servers as [string]
+  assert.match(await cluster.sh(server, 'systemctl list-timers --no-legend "tsplay*"'), /(00|12):00:00/)
+  await backUpOnSmallDisk(cluster, server)
+  const saved = await backupsOn(cluster, server)
+  await cluster.sh(server, `cd ${directory}/${saved[0]} && sha256sum -c SHA256SUMS`)
+  await cluster.sh(server, `fallocate -l 160M ${directory}/other && ! systemctl start tsplay-backup`)
+  assert.deepEqual([saved.length, await backupsOn(cluster, server)], [1, saved])
+
+  const policy = {
+    ...{ apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy' },
+    ...{ metadata: { name: 'deny' }, spec: { podSelector: {} } },
+  }
+  await cluster.kubectl(`create -f - <<'END'\n${JSON.stringify(policy)}\nEND`)
+  const { findings } = await readStatus(cluster)
+  const textOf = (code: string) => JSON.stringify(findings.filter((each) => each.code === code))
+  assert.match(textOf('scheduled-backup'), /too full/)
+  assert.match(textOf('network-policy'), /default\/deny/)
+  await cluster.kubectl('delete networkpolicy deny')
+  await cluster.sh(server, `rm ${directory}/other && systemctl reset-failed tsplay-backup`)
+}
 
 /** Checks that the timer saves backups, deletes only the cluster's old ones, and that the newest restores a deleted Secret. */
 export async function schedule(cluster: Cluster): Promise<void> {
@@ -33,7 +66,7 @@ export async function schedule(cluster: Cluster): Promise<void> {
   await eventually(async () => assert.notEqual((await list()).at(-1), last))
   await expectRecentBackup(cluster, 120)
 
-  cluster.set({ cluster_backup_interval: undefined })
+  cluster.set({ cluster_backup_interval: 'off' })
   await cluster.play('cluster')
   assert.equal(await cluster.sh(server, 'systemctl list-timers --all --no-legend "tsplay*"'), '')
   const kept = await list()

@@ -151,8 +151,7 @@ it.each([
 ])('reports an invalid role variable of %s before the run', async (_, ofPlay, first, second) => {
   const files = {
     'roles/r/defaults/main.yaml': 'size: 1\n',
-    'roles/r/meta/main.yaml':
-      'argument_specs: { main: { options: { size: { type: int } } } }\n',
+    'roles/r/meta/main.yaml': 'argument_specs: { main: { options: { size: { type: int } } } }\n',
   }
   const uses = [first, second].map((vars) => `{ include_role: { name: r }, vars: ${vars} }`)
   const ran = await play(`- { hosts: web, vars: ${ofPlay}, tasks: [${uses.join(', ')}] }\n`, { files })

@@ -36,6 +36,7 @@ k3s_encryption_settings: >-
     k3s_given_settings, k3s_external_database, servers: [...k3s_live_servers, ...k3s_servers], own: kube_own_facts?.k3s ?? null, hostvars
   }) %>
 k3s_snapshot_settings: "<%= k3s_is_voter ? k3sSnapshotSettings(vars.cluster_backup_interval, vars.cluster_backup_retention) : {} %>"
+k3s_timer_settings: "<%= { interval: vars.cluster_backup_interval, retention: vars.cluster_backup_retention, command: vars.cluster_backup_command } %>"
 k3s_registration: "<%= { 'node-label+': kubeKubeletLabels({ kube_wanted_labels }), 'node-taint+': cluster_node_taints ?? [] } %>"
 # The effective { settings, environment } after this run has configured the node.
 k3s_next: <%= k3sNextSettings({ k3s_wanted_config, k3s_registration, k3s_args, k3s_environment_given, kube_own_facts }) %>

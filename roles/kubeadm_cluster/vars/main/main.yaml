@@ -10,6 +10,9 @@ kubeadm_etcd_layout: <%= kubeadmEtcdGroup(kubeadm_servers, kubeadm_nodes, groups
 kubeadm_etcd_addresses: <%= kubeadm_etcd_layout.addresses %>
 kubeadm_etcd_hosts: <%= Object.keys(kubeadm_etcd_addresses) %>
 kubeadm_etcd_users: "<%= kubeadm_etcd_hosts.length > 0 ? [...kubeadm_servers, ...kubeadm_etcd_hosts] : [] %>"
+# An external etcd has no default backups.
+kubeadm_schedule: >-
+  <%= kubeBackupSchedule(kubeadm_has_etcd || kubeadm_has_etcd_hosts || vars.kubeadm_backup_schedule ? { interval: vars.cluster_backup_interval, retention: vars.cluster_backup_retention, command: vars.cluster_backup_command, calendar: vars.kubeadm_backup_schedule } : { interval: 'off' }) %>
 kubeadm_has_etcd_hosts: <%= kubeadm_etcd_hosts.length > 0 && !kubeadmJoinedStacked(kube_own_facts) %>
 
 # The node's own settings if tsplay has not configured it (Found in lib/found.ts), or null. They override the inventory.

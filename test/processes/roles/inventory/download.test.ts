@@ -115,7 +115,12 @@ it('downloads the programs of kubeadm, the manifest, Helm and etcd, and lists th
     ...{ kubeadm_helm_version: 'v4.0.0', kubeadm_helm_sha256: sha256(helm), kubeadm_helm_mirror: mirror.url },
     ...{ kubeadm_pod_network: 'flannel', cluster_charts: [{ name: 'shop', repo: mirror.url }] },
   }
-  const source = JSON.stringify({ kubeadm_default_manifests: { flannel: `${mirror.url}/kube-flannel.yml` } })
+  const url = { kubeadm_default_manifests: { flannel: `${mirror.url}/kube-flannel.yml` } }
+  const refused = await download(vars, '-e', JSON.stringify(url), '--output=jsonl')
+  expectProblem(readReport(refused.text).problems, ['download', 'kube-flannel.yml', sha256(manifest)])
+  expect(existsSync(`${root}/kube-flannel.yml`)).toBe(false)
+
+  const source = JSON.stringify({ ...url, kubeadm_manifest_digests: { flannel: sha256(manifest) } })
   const listed = {
     code: 0,
     text: expect.stringMatching(/images for --kubernetes-version=v1.34.3.*"cni:1","flannel:1"/s),

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { k3sSnapshotSettings } from '../../../../roles/k3s_cluster/functions/snapshots.js'
 import { parseInterval } from '../../../../roles/kube_backup/lib/interval.js'
-import { scheduleFailure } from '../../../../roles/kube_backup/lib/schedule.js'
+import { scheduleFailure, scheduleOf } from '../../../../roles/kube_backup/lib/schedule.js'
 import { cluster, findings } from './findings.js'
 
 it.each([
@@ -26,6 +26,31 @@ it('gives k3s no setting that the user has not asked for', () => {
   expect(k3sSnapshotSettings(undefined, undefined)).toEqual({})
   expect(k3sSnapshotSettings('1d', undefined)).toEqual({ 'etcd-snapshot-schedule-cron': '0 0 * * *' })
   expect(k3sSnapshotSettings('1d', 0)).toMatchObject({ 'etcd-snapshot-retention': 0 })
+  expect(k3sSnapshotSettings(undefined, 9)).toEqual({ 'etcd-snapshot-retention': 9 })
+  expect(k3sSnapshotSettings(false, undefined)).toEqual({ 'etcd-disable-snapshots': true })
+})
+
+it.each([
+  [{}, '00/12:00', true],
+  [{ command: '' }, '00/12:00', true],
+  [{ retention: 0 }, '00/12:00', false],
+  [{ command: 'restic' }, '00/12:00', false],
+  [{ interval: '1d' }, 'daily', false],
+  [{ calendar: 'Mon' }, 'Mon', false],
+  [{ interval: 'off' }, null, false],
+  [{ interval: false }, null, false],
+])('gives the timer of %j the schedule %s', (settings, calendar, isDefault) => {
+  expect(scheduleOf(settings)).toMatchObject({ calendar, isDefault })
+})
+
+it.each([
+  [['cluster_backup_interval: off'], []],
+  [['cluster_backup_interval: off', 'k3s_datastore_endpoint: postgres://db'], []],
+  [['cluster_backup_retention: 3'], []],
+  [['cluster_backup_interval: off', 'cluster_backup_retention: 3'], ['5 error: .*conflicts']],
+  [['cluster_backup_retention: 3', 'k3s_datastore_endpoint: postgres://db'], ['5 error: .*external']],
+])('checks %j', (lines, expected) => {
+  expect(findings(cluster(...lines))).toEqual(expected.map((text) => expect.stringMatching(text)))
 })
 
 it.each([
@@ -45,7 +70,8 @@ it.each([
 })
 
 it.each([
-  [[], '5 error: .*needs an interval'],
+  [['cluster_backup_interval: off'], '5 error: .*never runs'],
+  [['kubeadm_cluster_config: { etcd: { external: { endpoints: [a] } } }'], '5 error: .*external'],
   [
     ['cluster_backup_interval: 6h', 'cluster_backup_credentials: { "A;B": hunter2 }'],
     '7 error: .*names of environment',
@@ -71,6 +97,7 @@ it.each([
   ['the same, at the end of daylight saving time', { newest: 2700, hasShifted: true }, null],
   ['no backup', {}, expect.stringContaining('overdue')],
   ['a failure', { newest: 9000, hasFailed: true }, expect.stringContaining('has failed')],
+  ['a full disk', { hasFailed: true, lacksSpace: true }, expect.stringContaining('too full')],
   ['a stopped timer', { newest: 9000, since: null }, expect.stringContaining('does not run')],
 ])('judges a schedule with %s', (_, state, problem) => {
   const usual = { now: 10_000, newest: null, since: 1000, hasFailed: false }

@@ -33,12 +33,21 @@ it.each([
   )
 })
 
-const statusOf = (kubeadm: object, requests: string[] = []) =>
+const statusOf = (kubeadm: object, requests: string[] = [], policies: string[] = []) =>
   kubeadmStatusMembers({
     ...{ kube_answers: [], kubeadm_has_etcd: true, kubeadm_servers: [], ansible_play_hosts: ['a1'] },
     kubeadm_requests: { stdout_lines: requests },
+    kubeadm_policies: { stdout_lines: policies },
     hostvars: { a1: { facts: { kubeadm } } } as never,
   })
+
+it.each([
+  [['NetworkPolicy shop/deny ', 'DaemonSet kube-flannel/ds ghcr.io/flannel-io/flannel:v0.28.4'], 1],
+  [['NetworkPolicy shop/deny ', 'DaemonSet a/b registry.k8s.io/networking/kube-network-policies:v1'], 0],
+  [['DaemonSet kube-flannel/ds ghcr.io/flannel-io/flannel:v0.28.4'], 0],
+])('reports the NetworkPolicies in %j if nothing enforces them', (lines, count) => {
+  expect(statusOf({}, [], lines).policies).toEqual(Array(count).fill(expect.stringContaining('shop/deny')))
+})
 
 it('refuses a change and an upgrade with such files, and names them in the status', () => {
   const hosts = [joined('s1', {}, { conflicts: ['two files'] })]

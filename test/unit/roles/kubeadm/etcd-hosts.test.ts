@@ -6,12 +6,15 @@ import { kubeRebootChange } from '../../../../roles/kube_reboot/functions/change
 import { kubeadmEtcdGroup } from '../../../../roles/kubeadm_cluster/functions/etcd-group.js'
 import {
   kubeadmEtcdHealthProblems,
+  kubeadmEtcdRelease,
   kubeadmEtcdRequest,
   kubeadmEtcdWanted,
 } from '../../../../roles/kubeadm_etcd/functions/etcd.js'
+import { kubeadmEtcdStatus } from '../../../../roles/kubeadm_etcd/functions/status.js'
 import { etcdProblems } from '../../../../roles/kubeadm_etcd/lib/guards.js'
 import { parseLook } from '../../../../roles/kubeadm_etcd/lib/look.js'
 import { planEtcd } from '../../../../roles/kubeadm_etcd/lib/plan.js'
+import { currentRelease } from '../../../../roles/kubeadm_etcd/lib/release.js'
 import type { EtcdHost, EtcdRequest, Look, Server } from '../../../../roles/kubeadm_etcd/lib/types.js'
 import { kubeEtcdHostProblems } from '../../../../roles/preflight/functions/etcd.js'
 import { cluster } from '../plan/clusters.js'
@@ -224,5 +227,28 @@ describe('the group etcd', () => {
     [['e2'], 'needs an IP address'],
   ])('is refused with %j', (hosts, message) => {
     expect(layout(hosts).problems).toEqual([expect.stringContaining(message)])
+  })
+})
+
+describe('the version of etcd', () => {
+  const running = (release: string) => `has joined\nhas data\nrelease ${release}\n`
+
+  it.each([
+    [null, ['', ''], currentRelease],
+    [null, ['', running('v3.5.26')], 'v3.5.26'],
+    [null, [running('v3.5.9'), running('v3.5.26')], 'v3.5.26'],
+    [null, ['release v3.5.9\n', ''], currentRelease],
+    ['3.6.5', [running('v3.5.26'), ''], 'v3.6.5'],
+  ])('with the setting %s and the hosts %j is %s', (given, looks, expected) => {
+    const [e1, e2] = looks.map((stdout) => ({ kubeadm_etcd_look: { stdout } }))
+    expect(kubeadmEtcdRelease(given, ['e1', 'e2'], { e1, e2 } as never)).toBe(expected)
+  })
+
+  it.each([
+    ['v3.5.26', 1],
+    [currentRelease, 0],
+  ])('%s gives %i warnings in the status', (release, count) => {
+    const results = [{ item: 'e1', rc: 0, stdout: running(release) }]
+    expect(kubeadmEtcdStatus({}, { results }, {}, { now: 0, minDays: 30 }).warnings).toHaveLength(count)
   })
 })

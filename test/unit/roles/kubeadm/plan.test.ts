@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { etcdProblem } from '../../../../roles/kubeadm_cluster/lib/guards.js'
+import { phasesOf } from '../../../../roles/kubeadm_cluster/lib/phases.js'
 import { readStored } from '../../../support/stored.js'
 import { fresh, joined, member, plan, queryResult, settings } from './given.js'
 
@@ -133,6 +134,15 @@ describe('changes', () => {
 })
 
 describe('an upgrade', () => {
+  it.each([
+    [true, [{ host: 's1', action: 'snapshot' }]],
+    [false, []],
+  ])('saves an etcd on other hosts only if tsplay runs it: %s', (etcd_hosts, changes) => {
+    const hosts = [joined('s1', next)]
+    const phases = phasesOf(hosts, plan(hosts, { mode: 'upgrade', etcd: false, etcd_hosts }))
+    expect(phases.find(({ name }) => name === 'kubeadm-etcd')!.changes).toEqual(changes)
+  })
+
   it('saves the data, applies the upgrade once, and joins no new nodes', () => {
     expect(
       plan([...threeServers.map((name) => joined(name, next)), fresh('a1', {}, next)], { mode: 'upgrade' }),

@@ -2,18 +2,7 @@ import { expect, it } from 'vitest'
 import {
   kubeadmScheduledBackup,
   kubeadmTimerFiles,
-  kubeadmTimerHosts,
 } from '../../../../roles/kubeadm_backup/functions/schedule.js'
-
-it('visits only the servers that have a schedule or a timer', () => {
-  const hostvars = {
-    s1: { kubeadm_backup_schedule: 'daily' },
-    s2: { facts: { kubeadm: { state: { backup_timer: 'yes' } } } },
-    s3: { facts: { kubeadm: { state: {} } } },
-    s4: {},
-  }
-  expect(kubeadmTimerHosts(Object.keys(hostvars), hostvars as never)).toEqual(['s1', 's2'])
-})
 
 it('quotes the directory for systemd, and leaves the origin of the manifest open', () => {
   const [head, service] = kubeadmTimerFiles(
