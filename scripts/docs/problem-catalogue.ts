@@ -22,7 +22,6 @@ export const consentCodes: Catalogue = {
     'Set `cgroup_driver_drain`, and change one host at a time.',
   ],
   'needs-reboot': ['The host must reboot.', 'Reboot it, or set `node_prep_reboot` for a new host.'],
-  'network-policy': ['The pod network ignores a NetworkPolicy.', 'Install a component that enforces it.'],
   'no-snapshot': ['No server can take a snapshot.', 'Start one, or set `k3s_upgrade_snapshot: false`.'],
   'not-confirmed': ['The cluster would lose its present data.', 'Add `--confirm NAME`.'],
   'not-removed': [
@@ -52,7 +51,7 @@ export const problemCodes: Catalogue = {
   address: ['The address of a node has changed.', 'Give it back, or follow `status`.'],
   'address-in-use': ['Another machine has `api_vip`.', 'Choose a free address.'],
   api: ['No API server answers.', 'Follow the diagnosis of `status`.'],
-  bucket: ['S3 cannot be read, or its snapshots are at risk.', 'Correct the `etcd-s3` settings.'],
+  bucket: ['S3 cannot be read.', 'Correct the `etcd-s3` settings.'],
   cache: ['An API server has a stalled cache.', 'Restart that server.'],
   certificates: ['Certificates have expired, or expire soon.', 'Run `certificates --rotate`.'],
   'cgroup-driver': [
@@ -88,6 +87,7 @@ export const problemCodes: Catalogue = {
   namesake: ['The node of another machine has the name of a host.', 'Rename the host, or remove the node.'],
   'needs-host': ['A necessary host is down or has failed.', 'Repair it, or remove its node.'],
   'new': ['A host has not joined yet.', 'Run `apply`.'],
+  'network-policy': ['The pod network ignores a NetworkPolicy.', 'Install a component that enforces it.'],
   'newer-format': ['A newer tsplay has written the record of objects.', 'Use that version.'],
   'node-failed': ['A node has failed during its change.', 'Correct the cause, and repeat the command.'],
   'node-kept': ['A former node could not be removed.', 'Correct the cause, and repeat the command.'],
@@ -146,6 +146,8 @@ export const problemCodes: Catalogue = {
   'test-failed': ['A test of `verify` or `conformance` has failed.', 'Repair what it names.'],
   timeout: ['A node or the API has not reached its state in time.', 'Follow the diagnosis of `status`.'],
   token: ['A token file is empty.', 'Write the token of the cluster into it.'],
+  'token-copy': ['Only the servers would have the token of the snapshots in S3.', 'Set `token`, or add `--save-token`.'],
+  'unenforced-list': ['A list of sources does not restrict its ports.', 'Run `apply`.'],
   'unfit-host': ['A host does not meet a requirement.', 'Correct the host, or use another.'],
   unhealthy: ['`status` has found problems.', 'Read its findings.'],
   'unidentified-host': [
@@ -179,4 +181,18 @@ export const problemCodes: Catalogue = {
     'Correct the group, or remove the node first.',
   ],
   'wrong-setting': ['A variable is missing or invalid.', 'Correct it.'],
+}
+
+/** The codes that only warnings have. A warning can also have the code of a problem. */
+export const warningCodes: Catalogue = {
+  'backup-settings': ['The settings of a server differ from those in the backup.', 'Check them before the restore.'],
+  channel: ['The version does not follow its channel.', 'Run `upgrade`.'],
+  'disabled-component': ['k3s deletes the objects of a component.', 'Check that nothing needs them.'],
+  drain: ['A pod will block a drain, or will not come back.', 'Change its budget, or give it a controller.'],
+  'manual-step': ['The change needs a step of yours afterwards.', 'Take that step.'],
+  'not-wiped': ['The host of a removed node was not found.', 'Reset it, if it exists.'],
+  objects: ['An object or chart stays, is unchecked, or is not ready yet.', 'Follow the message.'],
+  'one-way': ['The change cannot be rolled back.', 'Take a backup first.'],
+  'removed-api': ['A client uses an API that the new version removes.', 'Update that client first.'],
+  traefik: ["Traefik's chart may ignore some of your values.", 'Move them as the message says.'],
 }

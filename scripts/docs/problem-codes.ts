@@ -1,5 +1,5 @@
 import type { ConnectErrorCode } from '../../runner/transport/transport.js'
-import { type Catalogue, consentCodes, problemCodes } from './problem-catalogue.js'
+import { type Catalogue, consentCodes, problemCodes, warningCodes } from './problem-catalogue.js'
 
 /** The codes that the engine gives. */
 const connectionCodes: Catalogue<`connect-${ConnectErrorCode}`> = {
@@ -32,6 +32,7 @@ export const problemsSection = (): string => `## Problems of a run
 Each refusal and foreseen failure of a cluster command has a stable code. Scripts should test the code, because the text may change. Only JSON has it:
 
 - With \`--output jsonl\`, it is \`result.items[].problems[].code\` in a line of type \`host_finished\`. Use this for a refused \`plan\` too: \`plan -o json\` then prints no object.
+- In \`tsplay plan -o json\`, that of a warning is \`warnings[].code\`.
 - In \`tsplay status -o json\`, it is \`findings[].code\` and \`diagnoses[].cause\`.
 
 An unforeseen failure, such as that of a program on a host, has no \`problems\`. In your own tasks, set \`code\` of \`fail\` or \`assert\`.
@@ -41,6 +42,9 @@ ${table(consentCodes)}
 
 ### Other problems
 ${table(problemCodes)}
+
+### Warnings
+${table(warningCodes)}
 
 ### Connections
 ${table(connectionCodes)}

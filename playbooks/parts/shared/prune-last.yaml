@@ -14,7 +14,7 @@
       when: "!kube_no_host_failed"
       block:
         - name: Add a warning
-          kube_plan_extras: { warnings: ['a host has failed, so no node leaves: repeat the command'] }
+          kube_plan_extras: { code: node-kept, warnings: ['a host has failed, so no node leaves: repeat the command'] }
           run_once: true
 
         - name: Skip the next plays

@@ -145,14 +145,27 @@ export const kubeOpenSubjects = pure(
   },
 )
 
-/** Warns of hosts that admit more than they should. */
-export const kubeFirewallWarnings = pure(
-  (hosts: Hosts, hostvars: HostVars<{ firewall_open?: readonly Subject[] }>): string[] =>
-    (Object.keys(portsOf) as Subject[]).flatMap((subject) => {
-      const open = hosts.filter((host) => hostvars[host]!.firewall_open?.includes(subject))
-      if (open.length === 0) return []
-      return subject === 'overlay'
-        ? `anybody can send packets into the pod network on ${hostList(open)}: set firewall_close_overlay: true, and run ${commandText('apply')}. If another firewall blocks its port, set it to false`
-        : `${settingOf(subject)} is not enforced on ${hostList(open)}: run ${commandText('apply')}`
-    }),
+type Firewalls = HostVars<{ firewall_open?: readonly Subject[] }>
+
+const openOn = (subject: Subject, hosts: Hosts, hostvars: Firewalls): Hosts =>
+  hosts.filter((host) => hostvars[host]!.firewall_open?.includes(subject))
+
+/** Returns the problems of `status` for the lists that are not enforced. */
+export const kubeUnenforcedLists = pure((hosts: Hosts, hostvars: Firewalls): string[] =>
+  (Object.keys(portsOf) as Subject[]).flatMap((subject) => {
+    const open = openOn(subject, hosts, hostvars)
+    return subject === 'overlay' || open.length === 0
+      ? []
+      : `${settingOf(subject)} is not enforced on ${hostList(open)}: run ${commandText('apply')}`
+  }),
 )
+
+/** Returns the warning of `status` for an open overlay. A firewall outside the hosts may close it. */
+export const kubeFirewallWarnings = pure((hosts: Hosts, hostvars: Firewalls): string[] => {
+  const open = openOn('overlay', hosts, hostvars)
+  return open.length === 0
+    ? []
+    : [
+        `anybody can send packets into the pod network on ${hostList(open)}: set firewall_close_overlay: true, and run ${commandText('apply')}. If another firewall blocks its port, set it to false`,
+      ]
+})

@@ -1,5 +1,5 @@
 - name: Show the ports that close
-  kube_plan_extras: { warnings: <%= firewall_closings %>, risks: <%= firewall_closings %> }
+  kube_plan_extras: { code: firewall, warnings: <%= firewall_closings %>, risks: <%= firewall_closings %> }
   run_once: true
   when: firewall_closings.length > 0
 
@@ -11,7 +11,7 @@
   when: firewall_subjects.includes('web')
 
 - name: Warn of a missing ingress
-  kube_plan_extras: { warnings: ['the ingress has no Service yet, so its node ports will be open: repeat the command when it has one'] }
+  kube_plan_extras: { code: firewall, warnings: ['the ingress has no Service yet, so its node ports will be open: repeat the command when it has one'] }
   run_once: true
   when: vars.firewall_awaits_ingress === true && !kubeIngressPorts(vars.firewall_services)?.length
 

@@ -28,8 +28,8 @@ import() {
   esac
 }
 if [ "$runtime" = crio ] && ! has_command podman; then
-  echo 'warning: CRI-O cannot import the images of airgap_dir: install podman, which shares its storage, or use a registry'
-  exit 0
+  echo 'CRI-O cannot import the images of airgap_dir: add podman to node_prep_packages. With a registry, delete the archives' >&2
+  exit 1
 fi
 for archive; do
   size_and_mtime=$(stat -c '%s %Y' "$archive") || exit 1

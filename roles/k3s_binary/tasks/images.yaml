@@ -4,7 +4,3 @@
   changed_when: k3s_imported.stdout.includes('imported')
   when: "!ansible_check_mode"
   register: k3s_imported
-
-- name: Warn about images that were not imported
-  debug: { msg: "<%= k3s_imported.stdout.split('\\n').filter(line => line.startsWith('warning: ')).join('; ') %>" }
-  when: "!ansible_check_mode && k3s_imported.stdout.includes('warning: ')"

@@ -9,6 +9,7 @@
 
 - name: Warn that the channel is unknown
   kube_plan_extras:
+    code: channel
     warnings: ["the channel <%= k3s_channel %> cannot be looked up, so no node is upgraded: <%= k3s_channels.msg %>"]
   run_once: true
   when: k3s_channel_is_down

@@ -17,6 +17,7 @@
   block:
     - name: Warn that the channel has a new minor version
       kube_plan_extras:
+        code: channel
         warnings: ["the channel <%= k3s_channel %> has moved to <%= k3s_channel_release %>. To follow it, run tsplay upgrade"]
       run_once: true
       when: vars.k3s_held_release === undefined && k3sHeldRelease(kube_state, { k3s_channel, k3s_channels }) !== null

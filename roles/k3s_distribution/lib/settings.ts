@@ -31,15 +31,13 @@ const installerVariables: Readonly<Record<string, string>> = {
   GITHUB_URL: 'k3s_mirror',
 }
 
-/** Returns a warning for each k3s installer variable, because tsplay does not run the installer. */
-export function installerWarnings(names: readonly string[]): readonly string[] {
+/** Returns a problem for each variable of k3s's installer, which tsplay does not run. */
+export function installerProblems(names: readonly string[]): readonly string[] {
   return names
-    .filter(
-      (name) => /^(INSTALL_K3S_|GITHUB_URL$|ARCH$)/.test(name) && name !== 'INSTALL_K3S_SKIP_SELINUX_RPM',
-    )
+    .filter((name) => /^(INSTALL_K3S_|GITHUB_URL$|ARCH$)/.test(name) && name !== 'INSTALL_K3S_SKIP_SELINUX_RPM')
     .map((name) => {
       const replacement = installerVariables[name]
-      const advice = replacement === undefined ? 'it has no effect' : `use ${replacement} instead`
-      return `${name} in extra_install_envs is for k3s's installer, which tsplay does not run: ${advice}`
+      const advice = replacement === undefined ? 'delete it' : `use ${replacement} instead`
+      return `release: ${name} in extra_install_envs is for k3s's installer, which tsplay does not run: ${advice}`
     })
 }

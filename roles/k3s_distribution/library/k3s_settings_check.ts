@@ -1,7 +1,7 @@
 import { defineControl, z } from 'tsplay'
 import { text } from 'tsplay/kit'
 import { checkConfigFindings } from '../lib/check-config.js'
-import { installerWarnings, settingsProblems } from '../lib/settings.js'
+import { installerProblems, settingsProblems } from '../lib/settings.js'
 
 const texts = z.array(text).default([])
 
@@ -30,8 +30,9 @@ export const k3sSettingsCheckModule = defineControl({
         ...given.runtime_problems.map((problem) => `runtime: ${problem}`),
         ...(given.network_problem === null ? [] : [`network: ${given.network_problem}`]),
         ...settingsProblems(given),
+        ...installerProblems(given.installer_variables),
       ],
-      warnings: [...installerWarnings(given.installer_variables), ...checkConfigFindings(given.check_config)],
+      warnings: checkConfigFindings(given.check_config),
     },
   }),
 })

@@ -9,6 +9,6 @@
   register: k3s_saved_settings
 
 - name: Name the settings that differ
-  kube_plan_extras: { warnings: <%= k3s_saved_settings.warnings %> }
+  kube_plan_extras: { code: backup-settings, warnings: <%= k3s_saved_settings.warnings %> }
   run_once: true
   when: k3s_saved_settings.warnings.length > 0

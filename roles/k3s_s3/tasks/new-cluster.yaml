@@ -4,9 +4,8 @@
   register: k3s_bucket_listing
 
 - name: Check that the new cluster prunes no snapshots of another
-  k3s_bucket_warnings:
+  k3s_bucket_check:
     settings: <%= k3s_server_settings %>
     objects: <%= k3s_bucket_listing.objects %>
     problem: <%= k3s_bucket_listing.problem %>
-    has_token: <%= k3s_token_given %>
     discard_snapshots: <%= vars.discard_snapshots ?? false %>

@@ -9,6 +9,6 @@
   when: k3s_component_plan.refusal !== null
 
 - name: Plan the removal of the components
-  kube_plan_extras: { delete: <%= k3s_component_plan.delete %>, warnings: <%= k3s_component_plan.warnings %>, risks: <%= k3s_component_plan.warnings %> }
+  kube_plan_extras: { code: disabled-component, delete: <%= k3s_component_plan.delete %>, warnings: <%= k3s_component_plan.warnings %>, risks: <%= k3s_component_plan.warnings %> }
   run_once: true
   when: k3s_component_plan.warnings.length > 0

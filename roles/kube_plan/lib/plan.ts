@@ -27,7 +27,7 @@ import { restoreProblems } from './rules/restore.js'
 import { releaseProblems } from './rules/skew.js'
 import { agentOutages, type Skipped, skippedOf, skippedProblems, skippedWarnings } from './rules/skipped.js'
 import { tokenProblems } from './rules/token.js'
-import { needsVolumes, unlocatedWarnings, volumeLosses } from './rules/volumes.js'
+import { needsVolumes, unlocatedRisks, volumeLosses } from './rules/volumes.js'
 import { type Batch, schedule } from './turns.js'
 
 export interface Plan {
@@ -37,6 +37,8 @@ export interface Plan {
   readonly reasons: readonly Reason[]
   /** The same as messages. */
   readonly problems: readonly string[]
+  /** The warnings with their codes, and as text. */
+  readonly cautions: readonly Reason[]
   readonly warnings: readonly string[]
   /** Losses and outages. Some are warnings too. */
   readonly risks: readonly string[]
@@ -61,6 +63,7 @@ export function planOf(spec: Spec, state: State, request: Request): Plan {
   const batches = schedule(cluster, request)
   const drained = batches.flatMap(({ turns }) => turns).filter(({ drain }) => drain)
   const volumes = volumeLosses(cluster, request)
+  const unlocated = withDefaultCode('volume-loss', unlocatedRisks(cluster, request))
   const reset = resetProblems(cluster, request)
   const problems = [
     ...withDefaultCode('wrong-setting', limitProblems(cluster, request)),
@@ -75,6 +78,7 @@ export function planOf(spec: Spec, state: State, request: Request): Plan {
     ...restartProblems(cluster, batches),
     ...removalProblems(cluster, request),
     ...volumes.problems,
+    ...(request.discardVolumes ? [] : unlocated),
     ...approvalProblems(request, batches),
     ...(request.force
       ? []
@@ -100,18 +104,21 @@ export function planOf(spec: Spec, state: State, request: Request): Plan {
         ]
       : []
   const rejoins = rejoinLosses(cluster, request)
-  const unlocated = unlocatedWarnings(cluster, request)
   const warnings = [
-    ...skippedWarnings(cluster, request),
-    ...readinessWarnings(cluster, request),
-    ...changes.flatMap(({ warning, advice }) => [warning ?? [], advice ?? []].flat()),
-    ...losses,
-    ...rejoins,
+    ...withDefaultCode('skipped', skippedWarnings(cluster, request)),
+    ...withDefaultCode('not-ready', readinessWarnings(cluster, request)),
+    ...changes.flatMap(({ warning, advice }) => [
+      warning ? withCode('one-way', warning) : [],
+      advice ? withCode('manual-step', advice) : [],
+    ]).flat(),
+    ...withDefaultCode('volume-loss', losses),
+    ...withDefaultCode('expelled', rejoins),
     ...unlocated,
-    ...drained.flatMap((turn) => drainWarnings(cluster, turn, request.force, request.forceDrain)),
-    ...apiWarnings(cluster, request),
-    ...reset.map((problem) => `forced: ${asProblem(problem).cause}`),
+    ...withDefaultCode('drain', drained.flatMap((turn) => drainWarnings(cluster, turn, request.force, request.forceDrain))),
+    ...withDefaultCode('removed-api', apiWarnings(cluster, request)),
+    ...reset.map((problem) => withCode('unsafe-reset', `forced: ${asProblem(problem).cause}`)),
   ]
+  const cautions = new Map(warnings.map((warning) => [problemText(warning), warning]))
   const awaited = awaitedNodes(cluster, request)
   const needs = [
     ...(awaited.length > 0 ? (['silenced'] as const) : []),
@@ -123,14 +130,15 @@ export function planOf(spec: Spec, state: State, request: Request): Plan {
     batches,
     reasons: [...distinct.values()],
     problems: [...distinct.keys()],
-    warnings: [...new Set(warnings)],
+    cautions: [...cautions.values()],
+    warnings: [...cautions.keys()],
     risks: [
       ...outagesOf(cluster, batches),
       ...agentOutages(cluster, request, batches),
       ...changes.flatMap(({ warning }) => warning ?? []),
       ...losses,
       ...rejoins,
-      ...unlocated,
+      ...unlocated.map(problemText),
     ],
     skips: skippedOf(cluster, request),
     distribution: spec.distribution,

@@ -30,7 +30,6 @@ export const kubePlan = defineControl({
     approved: typed<readonly { data?: Partial<Summary> }[]>(
       'The summaries that `tsplay apply` has shown.',
     ).optional(),
-    warnings: z.array(text).default([]).describe('Warnings about the inventory.'),
     stage: z
       .enum(['check', 'first', 'prepared'])
       .default('first')
@@ -52,7 +51,6 @@ export const kubePlan = defineControl({
     force_drain: forceDrain,
     approved,
     stage,
-    warnings: given,
   }) {
     const known = {
       ...state,
@@ -69,12 +67,11 @@ export const kubePlan = defineControl({
     })
     if (stage === 'check') return { fields: { ...plan, time: 0 } }
     const { problems, needs } = plan
-    const warnings = [...plan.warnings, ...given]
     const outcome = stage === 'prepared' ? 'No node was restarted' : 'Nothing was changed'
     if (problems.length > 0) throw new ModuleFailure(plan.reasons, { problems }).concluding(outcome)
     return {
-      fields: { ...plan, warnings, time: now() },
-      ...(needs.length === 0 && warnings.length > 0 && { says: warnings }),
+      fields: { ...plan, time: now() },
+      warnings: needs.length === 0 ? plan.cautions : [],
     }
   },
 })

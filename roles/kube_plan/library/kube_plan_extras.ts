@@ -1,5 +1,5 @@
 import { defineControl, ModuleFailure, z } from 'tsplay'
-import { bool, problemText, reason, text } from 'tsplay/kit'
+import { bool, problemText, reason, text, withDefaultCode } from 'tsplay/kit'
 import { setting } from '../lib/arguments.js'
 import { deletionProblems } from '../lib/rules/approval.js'
 import type { Extras } from '../lib/summary.js'
@@ -33,10 +33,11 @@ export const kubePlanExtras = defineControl({
     apply: z.array(text).default([]).describe('The objects that are new in the inventory.'),
     delete: z.array(text).default([]).describe('The objects that are deleted.'),
     warnings: z.array(reason).default([]).describe('What stays, although it differs from the inventory.'),
+    code: text.default('objects').describe('The code of the warnings that have none.'),
     risks: z.array(text).default([]).describe('Those of the warnings that name a loss or an outage.'),
   }),
   sets: ['kube_plan_extras'],
-  run({ objects: checked, inputs, warnings, risks, ...names }, { scope }) {
+  run({ objects: checked, inputs, warnings, code, risks, ...names }, { scope }) {
     const approved = scope.lookup('tsplay_approved')?.value as readonly { data?: Extras }[] | undefined
     const [problem] = approved
       ? deletionProblems(
@@ -61,7 +62,7 @@ export const kubePlanExtras = defineControl({
           },
         ],
       },
-      warnings,
+      warnings: withDefaultCode(code, warnings),
     }
   },
 })

@@ -2,7 +2,7 @@
 - import_tasks: identify.yaml
 
 - name: Name the hosts that are not wiped
-  kube_plan_extras: { warnings: <%= kube_last_removal.warnings %> }
+  kube_plan_extras: { code: not-wiped, warnings: <%= kube_last_removal.warnings %> }
   run_once: true
 
 - import_role: { name: kube_remove, tasks_from: plan }

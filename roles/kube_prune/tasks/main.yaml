@@ -27,5 +27,5 @@
   register: kube_departures
 
 - name: Name the nodes that stay
-  kube_plan_extras: { warnings: <%= kube_departures.warnings %> }
+  kube_plan_extras: { code: unlisted, warnings: <%= kube_departures.warnings %> }
   run_once: true

@@ -71,6 +71,7 @@
       pool-size: <%= vars.kube_pools?.problems ?? [] %>
       control-plane: <%= kube_status_members.problems ?? [] %>
       network-policy: <%= kube_status_members.policies ?? [] %>
+      unenforced-list: <%= kubeUnenforcedLists(ansible_play_hosts, hostvars) %>
       chart: <%= kube_status_chart_problems %>
       scheduled-backup: <%= kube_status_schedules.problems %>
     backup_age: <%= kube_status_schedules.age %>

@@ -15,6 +15,6 @@
   when: kube_traefik_before.problems?.length > 0
 
 - name: Add the warnings about Traefik to the plan
-  kube_plan_extras: <%= kube_traefik_before.before %>
+  kube_plan_extras: { code: traefik, warnings: <%= kube_traefik_before.before.warnings %>, risks: <%= kube_traefik_before.before.risks %> }
   run_once: true
   when: kube_traefik_before.before?.warnings.length > 0 && (ansible_check_mode || !kube_traefik_before.may_change)

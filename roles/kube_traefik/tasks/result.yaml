@@ -15,5 +15,5 @@
       when: kube_traefik_after.after.lines.length > 0
 
     - name: Warn of the new chart
-      kube_plan_extras: { warnings: <%= kube_traefik_after.after.warnings %> }
+      kube_plan_extras: { code: traefik, warnings: <%= kube_traefik_after.after.warnings %> }
       when: kube_traefik_after.after.warnings.length > 0

@@ -12,6 +12,7 @@ export const volumesArgument = z
       path: text.nullable(),
       nodes: z.array(text),
       keepers: z.array(text),
+      unlocated: bool.optional(),
     }),
   )
   .default([])

@@ -51,6 +51,8 @@ export interface Volume {
   readonly nodes: readonly string[]
   /** The part of `nodes` that can keep the volume if others leave. */
   readonly keepers: readonly string[]
+  /** Set for a volume of Longhorn without replicas. It may be sharded, so that any node has a part of it. */
+  readonly unlocated?: boolean | undefined
 }
 
 export const isLonghorn = ({ spec }: PersistentVolume): boolean => spec.csi?.driver === 'driver.longhorn.io'
@@ -99,6 +101,7 @@ function locateReplicas(name: string, replicas: readonly Replica[], nodes: reado
     kind: 'longhorn',
     nodes: healthy.length > 0 ? healthy : nodesOf(own.filter((spec) => spec.healthyAt || spec.lastHealthyAt)),
     keepers: healthy.filter((each) => nodes.some((node) => node.name === each && node.usable)),
+    ...(own.length === 0 && { unlocated: true }),
   } as const
 }
 

@@ -22,6 +22,7 @@
 
 - name: Warn of servers without a shared address
   kube_plan_extras:
+    code: fixed-endpoint
     warnings:
       - >-
         all nodes will reach the API only through <%= kube_endpoint_server %>, and that address cannot change later.

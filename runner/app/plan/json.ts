@@ -15,7 +15,7 @@ export function planJson({ plan, hasChanges, redactor }: Prediction): string {
     changes: entriesOf([...plan.changes, ...[...plan.counted.values()].flat()]),
     steps: plan.steps.map(({ text }) => text),
     notes: plan.notes.map(({ text, hosts }) => ({ text, hosts })),
-    warnings: plan.warnings.map(({ cause, at = null, remedies }) => ({ cause, at, remedies })),
+    warnings: plan.warnings.map(({ code = null, cause, at = null, remedies }) => ({ code, cause, at, remedies })),
     risks: plan.risks,
     skipped: plan.skipped,
   }

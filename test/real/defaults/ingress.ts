@@ -39,7 +39,7 @@ const moveNodePort = (cluster: ExampleCluster) =>
     `-n kube-system patch service traefik -p '{"spec":{"ports":[{"port":80,"nodePort":30081}]}}'`,
   )
 
-const statusWarnings = async (cluster: ExampleCluster) => (await readStatus(cluster)).warnings.join('\n')
+const statusProblems = async (cluster: ExampleCluster) => (await readStatus(cluster)).problems.join('\n')
 
 export async function webSources(cluster: ExampleCluster): Promise<void> {
   const { lab, hosts } = cluster
@@ -48,11 +48,11 @@ export async function webSources(cluster: ExampleCluster): Promise<void> {
   for (const host of hosts) await lab.install(host, 'ufw', 'nftables')
   await cluster.sh('server-1', 'ufw allow 22/tcp && ufw --force enable')
   cluster.set({ firewall_web_from: [address(listed)] })
-  assert.match(await statusWarnings(cluster), /firewall_web_from is not enforced/)
+  assert.match(await statusProblems(cluster), /firewall_web_from is not enforced/)
   await expectIngress(cluster, addresses, 'open')
 
   assert.match(await apply(cluster), /Losses and outages\n.*firewall_web_from/)
-  assert.doesNotMatch(await statusWarnings(cluster), /firewall_web_from/)
+  assert.doesNotMatch(await statusProblems(cluster), /firewall_web_from/)
   await expectIngress(cluster, addresses, 'restricted')
   const otherService = addresses.map((each) => `${each}/30080`)
   assert.deepEqual(await reached(cluster, stranger, otherService), otherService)
@@ -60,7 +60,7 @@ export async function webSources(cluster: ExampleCluster): Promise<void> {
 
   await moveNodePort(cluster)
   await cluster.sh('agent-1', 'systemctl enable --now nftables')
-  assert.match(await statusWarnings(cluster), /firewall_web_from.*server-1, agent-1/)
+  assert.match(await statusProblems(cluster), /firewall_web_from.*server-1, agent-1/)
   await apply(cluster)
   await cluster.play('reboot', '--limit=agent-1')
   for (const action of ['status', 'reload', 'restart']) {

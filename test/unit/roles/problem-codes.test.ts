@@ -5,7 +5,7 @@ import { problemFields } from '../../../runner/engine/task/problems.js'
 import { ModuleFailure } from '../../../runner/modules/kit/module.js'
 import { withCode } from '../../../runner/problems.js'
 import { ConnectError } from '../../../runner/transport/transport.js'
-import { consentCodes, problemCodes } from '../../../scripts/docs/problem-catalogue.js'
+import { consentCodes, problemCodes, warningCodes } from '../../../scripts/docs/problem-catalogue.js'
 import { child, entriesOf, placeOf, readSources, stepsOf, textOf } from '../../../scripts/roles/sources.js'
 
 const sources = readSources()
@@ -33,12 +33,15 @@ it('the catalogue has exactly the codes in use, each once', () => {
       .flatMap(({ text }) => captures(text, /\b(?:withCode|withDefaultCode|coded|ofCluster)\(([^,)]+)/g))
       .flatMap(literals),
     ...causes,
+    ...steps.flatMap((step) => textOf(child(step, 'kube_plan_extras', 'code')) ?? []),
+    // The default of kube_plan_extras.
+    'objects',
     // The module get_url gives this one.
     'download',
     ...captures(status.text, /(?:&& |[?:] \[?)\[\s*'([a-z-]+)',/g),
     ...steps.flatMap((step) => entriesOf(child(step, 'kube_status', 'problems'))).map(({ key }) => key),
   ])
-  expect([...used].sort()).toEqual([consentCodes, problemCodes].flatMap(Object.keys).sort())
+  expect([...used].sort()).toEqual([consentCodes, problemCodes, warningCodes].flatMap(Object.keys).sort())
 })
 
 it.each([

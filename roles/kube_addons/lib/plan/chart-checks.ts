@@ -5,6 +5,7 @@ import { isPending } from '../state/releases.js'
 import { chartProblem, helmRemedy, unfinishedProblem } from './chart-problems.js'
 import type { ChartStep } from './charts.js'
 import type { Situation } from './situation.js'
+import { jobOf, noNode } from '../state/jobs.js'
 
 /** The decisions about the charts that need Helm. */
 export interface CheckedCharts {
@@ -82,7 +83,8 @@ export function checkCharts(
     result.warnings.push(...warnings)
   }
   const skip = (step: ChartStep, problem: Problem): void => {
-    result[step.state === 'pending' ? 'lasting' : 'failures'].push(problem)
+    const isStuck = isRecorded(step.chart) && (jobOf(cluster.jobs, step.chart)?.obstacle ?? noNode) !== noNode
+    result[step.state === 'pending' && !isStuck ? 'lasting' : 'failures'].push(problem)
     if (step.state === 'changed' || isRecorded(step.chart)) result.blocking.push(step)
   }
   const checkObstacle = (step: ChartStep, kind: string, cause: string): void => {

@@ -10,11 +10,12 @@ import type { Situation } from './situation.js'
 export const emptiedProblem = (name: string): Problem =>
   refusal(`${name} is empty, but had objects`, 'Restore it; or, to delete them, remove it from the inventory')
 
-export const fieldWarnings = ({ request }: Situation): Problem[] =>
+export const fieldProblems = ({ request }: Situation): Problem[] =>
   unusedFields(request).map(({ origin, field }) =>
     wrongSetting(
       { setting: 'cluster_manifests', path: ['ignore_fields', field] },
       `ignore_fields has no effect: no such object of ${origin} sets ${field}`,
+      'Correct the path, or delete it',
     ),
   )
 

@@ -11,7 +11,7 @@ import { type ChartCrds, planCrds } from './chart-crds.js'
 import { type ChartStep, isSuccessor, protectedObjects, upgrades } from './charts.js'
 import { assumedRuns, rerunProblems } from './expiring-jobs.js'
 import { ciphertextWarnings } from './former-ciphertext.js'
-import { fieldWarnings, inputProblems, inputWarnings } from './inputs.js'
+import { fieldProblems, inputProblems, inputWarnings } from './inputs.js'
 import { uninstallWarnings } from './leaving-charts.js'
 import { someOf } from './names.js'
 import { type Entries, entriesOf } from './ownership.js'
@@ -166,7 +166,6 @@ export function planOf(forecast: Forecast): Plan {
     ...checked.lasting,
     ...crds.lasting,
     ...assumedRuns(forecast),
-    ...fieldWarnings(forecast),
     ...ciphertextWarnings(forecast, entries),
     ...uninstallWarnings(forecast),
     ...policyWarnings(
@@ -207,6 +206,7 @@ export function planOf(forecast: Forecast): Plan {
     ],
     refusals: [
       ...inputProblems(forecast, entries),
+      ...fieldProblems(forecast),
       ...refusals,
       ...checked.refusals,
       ...crds.refusals,

@@ -71,7 +71,7 @@ export async function checkWorkloads(
 
 /** Waits until k3s has applied files of extra_manifests. It reads them every 15 s, and then stores their checksums. */
 export async function awaitFiles(execution: Execution, files: Request['contents']): Promise<void> {
-  const { client, request, warnings } = execution
+  const { client, request, failures } = execution
   const read = async (): Promise<string[]> => {
     const addons = await getObjects(
       client,
@@ -82,7 +82,7 @@ export async function awaitFiles(execution: Execution, files: Request['contents'
     )
   }
   for (const name of await until(execution, request.timeout, read, ({ length }) => length === 0))
-    warnings.push(
+    failures.push(
       `k3s has not applied the manifest ${name}: see kubectl describe -n kube-system addon ${addonOf(name).metadata.name}`,
     )
 }

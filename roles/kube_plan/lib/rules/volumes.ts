@@ -1,4 +1,4 @@
-import type { Reason } from 'tsplay/kit'
+import { optionText, type Problem, type Reason, refusal } from 'tsplay/kit'
 import { type Change, changesOf, type Request } from 'tsplay/roles/kube_state/lib/request.js'
 import { describeVolume, lossRefusal, lostVolumes } from 'tsplay/roles/kube_volumes/lib/loss.js'
 import type { Volume } from 'tsplay/roles/kube_volumes/lib/volumes.js'
@@ -41,14 +41,15 @@ export function volumeLosses(cluster: Cluster, request: Request): { lost: Volume
   }
 }
 
-/** Longhorn's sharded volumes have no replicas, so their nodes are unknown. */
-export function unlocatedWarnings(cluster: Cluster, request: Request): string[] {
-  const unlocated = cluster.state.volumes?.filter(
-    ({ kind, nodes }) => kind === 'longhorn' && nodes.length === 0,
-  )
+/** Returns the risk for Longhorn's sharded volumes, whose nodes are unknown. */
+export function unlocatedRisks(cluster: Cluster, request: Request): Problem[] {
+  const unlocated = cluster.state.volumes?.filter((volume) => volume.unlocated)
   if (!unlocated?.length || !needsVolumes(cluster, request)) return []
   return [
-    `these volumes have no replica with data, and may be sharded: ${unlocated.map(describeVolume).join(', ')}. ` +
-      'tsplay cannot tell whether they survive: see kubectl get shards.longhorn.io -A, and first evict the nodes in Longhorn',
+    refusal(
+      `these volumes have no replica, and may be sharded: ${unlocated.map(describeVolume).join(', ')}. tsplay cannot tell whether they survive`,
+      'See kubectl get shards.longhorn.io -A, and first evict the nodes in Longhorn',
+      ...(request.discardVolumes ? [] : [`Then add ${optionText('discard_volumes')}`]),
+    ),
   ]
 }

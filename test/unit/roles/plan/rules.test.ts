@@ -160,14 +160,14 @@ describe('volumes', () => {
     expect(plan(given, { action: 'join' }, { hosts: ['a2'] }).problems).toEqual([])
   })
 
-  it('of Longhorn without replicas get a warning if a node leaves', () => {
+  it('of Longhorn without replicas need consent if a node leaves', () => {
     const given = cluster(['s1', 'a1'], {
-      volumes: [{ ...volumeOn(), claim: 'shop/media', kind: 'longhorn' }],
+      volumes: [{ ...volumeOn(), claim: 'shop/media', kind: 'longhorn', unlocated: true }],
     })
-    expect(plan(given, { action: 'wipe' }, { hosts: ['a1'] }).warnings.join()).toMatch(
-      /sharded: shop\/media.*evict/,
+    expect(plan(given, { action: 'wipe' }, { hosts: ['a1'] }).problems.join()).toMatch(
+      /sharded: shop\/media.*evict.*discard/,
     )
-    expect(plan(given, restart).warnings).toEqual([])
+    expect(plan(given, restart).problems).toEqual([])
   })
 
   it('are lost with the wipe of a host whose Node was deleted', () => {

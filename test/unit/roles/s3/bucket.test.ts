@@ -4,7 +4,7 @@ import { k3sUploadFailure } from '../../../../roles/k3s_s3/functions/uploads.js'
 import { parseListing } from '../../../../roles/k3s_s3/lib/answers.js'
 import { bucketOf, listingUrl } from '../../../../roles/k3s_s3/lib/bucket.js'
 import { signedUrl } from '../../../../roles/k3s_s3/lib/signature.js'
-import { newClusterWarnings, pruningProblems } from '../../../../roles/k3s_s3/lib/warnings.js'
+import { pruningProblems } from '../../../../roles/k3s_s3/lib/pruning.js'
 
 const keys = { accessKey: 'AKIAIOSFODNN7EXAMPLE', secretKey: 'wJalrXUtnFEMI/K7MDENG/bPxRfiCYEXAMPLEKEY' }
 
@@ -148,17 +148,14 @@ it.each([
   [{ objects: null, problem: 'the bucket is down' }, [/the bucket is down/]],
   [{ objects: null, problem: 'the bucket is down', settings: { 'etcd-s3-retention': 0 } }, []],
   [{ discard_snapshots: true }, []],
-  [{ objects: [], has_token: false }, [/without the token/]],
 ])('checks a new cluster: %j', (given, causes) => {
   const objects = [{ name: 'etcd-snapshot-old-1790000000' }, { name: 'on-demand-old-1790000000' }]
   const cluster = {
     settings: {},
     objects,
     problem: null,
-    has_token: true,
     discard_snapshots: false,
     ...given,
   }
-  const warnings = [...pruningProblems(cluster), ...newClusterWarnings(cluster)]
-  expect(warnings.map(({ cause }) => cause)).toEqual(causes.map((cause) => expect.stringMatching(cause)))
+  expect(pruningProblems(cluster).map(({ cause }) => cause)).toEqual(causes.map((cause) => expect.stringMatching(cause)))
 })

@@ -8,8 +8,6 @@ export interface NewCluster {
   /** The objects in its folder, or why they are unknown. */
   readonly objects: readonly Pick<StoredObject, 'name'>[] | null
   readonly problem: string | null
-  /** Whether the inventory has the token. */
-  readonly has_token: boolean
   readonly discard_snapshots: boolean
 }
 
@@ -35,16 +33,4 @@ export function pruningProblems({ settings, objects, problem, discard_snapshots 
           `If you do not need them, add ${option}`,
         )
   return [withCode('snapshot-loss', refused)].flat()
-}
-
-/** Returns the warnings for a new cluster that uploads its snapshots. */
-export function newClusterWarnings({ has_token }: NewCluster): Problem[] {
-  const warnings = [
-    !has_token &&
-      refusal(
-        'a snapshot in S3 is useless without the token, which only the nodes will have',
-        `Run ${commandText('backup')} once, and keep its file token away from the servers`,
-      ),
-  ]
-  return warnings.flatMap((warning) => (warning ? withCode('bucket', warning) : []))
 }

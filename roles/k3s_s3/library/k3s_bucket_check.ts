@@ -1,12 +1,12 @@
 import { defineControl, ModuleFailure, z } from 'tsplay'
 import { bool, text } from 'tsplay/kit'
-import { newClusterWarnings, pruningProblems } from '../lib/warnings.js'
+import { pruningProblems } from '../lib/pruning.js'
 
-export const k3sBucketWarnings = defineControl({
-  name: 'k3s_bucket_warnings',
+export const k3sBucketCheck = defineControl({
+  name: 'k3s_bucket_check',
   doc: {
     summary: 'Check the effects of a new cluster on the snapshots in S3',
-    examples: ['- k3s_bucket_warnings: { settings: {}, objects: [], problem: null, has_token: true }'],
+    examples: ['- k3s_bucket_check: { settings: {}, objects: [], problem: null }'],
   },
   args: z.strictObject({
     settings: z.record(z.string(), z.unknown()).describe('The settings of the first server.'),
@@ -15,13 +15,12 @@ export const k3sBucketWarnings = defineControl({
       .nullable()
       .describe('From `k3s_bucket_list`.'),
     problem: text.nullable().describe('From `k3s_bucket_list`.'),
-    has_token: bool.describe('Whether the inventory has the token.'),
     discard_snapshots: bool.default(false).describe('Accept that it prunes those of another cluster.'),
   }),
   readOnly: true,
   run(cluster) {
     const problems = pruningProblems(cluster)
     if (problems.length > 0) throw new ModuleFailure(problems).concluding('No node was started')
-    return { warnings: newClusterWarnings(cluster) }
+    return {}
   },
 })
