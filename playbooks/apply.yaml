@@ -66,5 +66,8 @@
 - name: Show the result
   import_playbook: parts/shared/apply-result.yaml
 
+- name: Show the workloads that are not back after a repair
+  import_playbook: parts/shared/workloads.yaml
+
 - name: Fail for the charts that are not installed
   import_playbook: parts/shared/failures.yaml

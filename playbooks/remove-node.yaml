@@ -70,3 +70,5 @@
     - import_role: { name: kube_remove, tasks_from: report }
 
 - import_playbook: parts/shared/dns.yaml
+
+- import_playbook: parts/shared/workloads.yaml

@@ -58,6 +58,9 @@
 
 - import_playbook: parts/shared/restored-ingress.yaml
 
+- import_playbook: parts/shared/workloads.yaml
+  vars: { kube_restores: true }
+
 - name: Prepare the question
   hosts: "<%= ansible_check_mode ? kube_servers : [] %>"
   gather_facts: false

@@ -11,5 +11,8 @@ export interface Params {
   kube_stops_pods?: boolean
   /** Whether the nodes of the survey are still up to date. Default: false. */
   kube_nodes_are_current?: boolean
+  /** The nodes whose pods tasks/delete-pods.yaml deletes, and the server that it uses. */
+  kube_deleted_nodes: readonly string[]
+  kube_pods_host: string
   kube_other_api_host?: Text
 }

@@ -82,6 +82,10 @@ export const problemCodes: Catalogue = {
   'last-server': ['No server would remain.', 'Add another server first.'],
   limit: ['`--limit` excludes a necessary host.', 'Run without it.'],
   'local-file': ['A file on the controller cannot be used.', 'Correct it, or name another.'],
+  'lost-volume': [
+    'A pod waits for a volume whose node or directory is gone.',
+    'Bring it back, or create the PVC again.',
+  ],
   'member-down': ['A necessary etcd member does not work.', 'Start it, or remove it.'],
   'missing-backup': ['The backup is not named, or does not exist.', 'Choose one that `backups` lists.'],
   namesake: ['The node of another machine has the name of a host.', 'Rename the host, or remove the node.'],
@@ -146,7 +150,10 @@ export const problemCodes: Catalogue = {
   'test-failed': ['A test of `verify` or `conformance` has failed.', 'Repair what it names.'],
   timeout: ['A node or the API has not reached its state in time.', 'Follow the diagnosis of `status`.'],
   token: ['A token file is empty.', 'Write the token of the cluster into it.'],
-  'token-copy': ['Only the servers would have the token of the snapshots in S3.', 'Set `token`, or add `--save-token`.'],
+  'token-copy': [
+    'Only the servers would have the token of the snapshots in S3.',
+    'Set `token`, or add `--save-token`.',
+  ],
   'unenforced-list': ['A list of sources does not restrict its ports.', 'Run `apply`.'],
   'unfit-host': ['A host does not meet a requirement.', 'Correct the host, or use another.'],
   unhealthy: ['`status` has found problems.', 'Read its findings.'],
@@ -185,7 +192,10 @@ export const problemCodes: Catalogue = {
 
 /** The codes that only warnings have. A warning can also have the code of a problem. */
 export const warningCodes: Catalogue = {
-  'backup-settings': ['The settings of a server differ from those in the backup.', 'Check them before the restore.'],
+  'backup-settings': [
+    'The settings of a server differ from those in the backup.',
+    'Check them before the restore.',
+  ],
   channel: ['The version does not follow its channel.', 'Run `upgrade`.'],
   'disabled-component': ['k3s deletes the objects of a component.', 'Check that nothing needs them.'],
   drain: ['A pod will block a drain, or will not come back.', 'Change its budget, or give it a controller.'],

@@ -25,12 +25,12 @@ const k3s = entry('k3s')
 const kubeadm = entry()
 const network = entry('network')
 const earlier =
-  'three servers of the last release: a run without a restart, its backup, a changed setting, a scale-down with a volume, the replacement of a server'
+  'three servers of the last release: a run without a restart, its backup, a changed setting, a scale-down with a volume, the replacement of a server, a new agent, its backup on empty servers'
 
 /** All scenarios with real clusters. `test:real`, `test:all`, the nightly workflow and docs/tested.md read this list. */
 export const registry = {
   'k3s-single': k3s(
-    'one server: verify, stopped nodes, the rollback of wrong flags, a damaged SQLite file, scale, drains, a local volume, a reinstalled host, a new host name, backup, a new token, upgrade, restores, reset',
+    'one server: verify, stopped nodes, the rollback of wrong flags, a damaged SQLite file, scale, drains, a local volume, a reinstalled host, an application that loses its machine and its volume, a new host name, backup, a new token, upgrade, restores, reset',
   ),
   'k3s-ha': k3s(
     'three servers: own CAs, users, zones, failing node checks, the quorum guard, the rollback of wrong flags, damaged backups, a new token, upgrade, restores, a recovery from one server, reset',
@@ -88,6 +88,12 @@ export const registry = {
   'k3s-secrets': k3s(
     'the tokens of agents and encrypted Secrets, with three servers: a reinstalled and a removed agent, a new token, a new CA, restores from S3 and from an older backup on empty servers, each with two restarts',
     'a new client CA; a certificate that has really expired',
+  ),
+  'k3s-earlier-secrets': entry(
+    'k3s',
+    'earlier',
+  )(
+    'three servers of the last release: its snapshot in S3 on empty servers, and an interrupted change of the token, each with two restarts',
   ),
   'k3s-objects': k3s(
     'manifests and charts: records of earlier releases, moves, failing and slow charts, HelmChartConfigs, private charts, random edits, a saved plan; a hand-over to an imitated Flux',
@@ -147,7 +153,7 @@ export const registry = {
     'the recorded plans: empty hosts, one server, a cluster in use, three servers, lost hosts',
   ),
   'kubeadm-in-use': kubeadm(
-    'a local volume through a scale-down and a removal; a reinstalled host; a new host name',
+    'a local volume through a scale-down and a removal; a reinstalled host; an application that loses its machine and its volume; a new host name',
   ),
   'kubeadm-absent': kubeadm('the steps of `k3s-absent`', 'several servers'),
   'kubeadm-unfinished': kubeadm(

@@ -87,6 +87,9 @@ const validArgsByModule: Readonly<Record<string, readonly object[]>> = {
   kube_space: [{ datastore: '$DIR/d', needs: [{ path: '$DIR/d' }] }],
   kube_manifest_file: [{ path: '$DIR/f' }],
   kube_held_pods: [{}],
+  kube_lost_nodes: [{ timeout: 0.01 }],
+  k3s_token_info: [{}],
+  k3s_join_token: [{ node: 'a', kubectl: '/bin/false' }],
   kube_silent_nodes: [{ nodes: ['a'], timeout: 0.01 }],
   kube_former_servers: [
     { distribution: 'k3s', data_dir: '$DIR/d', url: 'x', stopped: ['a'], kubectl: '/bin/false' },
@@ -235,6 +238,8 @@ export const executedArguments: Readonly<Record<string, string>> = {
   'kube_probe.kubectl': 'the same',
   'kube_silent_nodes.kubectl': 'the same',
   'kube_former_servers.kubectl': 'the same',
+  'kube_lost_nodes.kubectl': 'the same',
+  'k3s_join_token.kubectl': 'the same',
   'kube_held_pods.kubectl': 'the same',
   'kube_volumes.kubectl': 'the same',
   'kubeadm_cluster_info.kubectl': 'the same',

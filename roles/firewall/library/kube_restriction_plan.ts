@@ -18,7 +18,10 @@ export const kubeRestrictionPlanModule = defineControl({
     cluster: clusterArgument.describe('The networks and the lists of the cluster.'),
     subjects: z.array(z.enum(subjects)).describe('What to restrict.'),
     nodes: z
-      .strictObject({ addresses: z.array(text), complete: bool })
+      .strictObject({
+        addresses: z.array(text).describe('Addresses and networks.'),
+        complete: bool.describe('Whether all nodes are known.'),
+      })
       .describe('The addresses of the nodes. Unless they are complete, those of the file stay.'),
     ssh_ports: z.array(port).describe('All ports of sshd, which stay open.'),
     ports: z

@@ -1,6 +1,7 @@
 import { randomInt } from 'node:crypto'
 import { defineModule, z } from 'tsplay'
 import { int, text } from 'tsplay/kit'
+import { kubectl, kubectlLine } from 'tsplay/roles/kube_modules/lib/args.js'
 import { getKind, mustKubectl } from 'tsplay/roles/kube_modules/lib/client.js'
 import { parseToken } from 'tsplay/roles/kube_ownership/lib/k3s/token.js'
 import { secretOf, selectorOf } from '../lib/credential.js'
@@ -13,7 +14,7 @@ const args = z.strictObject({
     .regex(/^(0|(\d+(\.\d+)?[hms])+)$/, 'k3s_join_token_ttl must be a time such as 1h or 30m')
     .default('0')
     .describe('The time after which the token expires, such as 1h. 0 means never.'),
-  kubectl: text.describe('The kubectl command.'),
+  kubectl,
   timeout: int.default(20).describe('The time limit of a request, in seconds.'),
 })
 type Args = z.output<typeof args>
@@ -31,7 +32,12 @@ export const k3sJoinToken = defineModule({
   },
   args,
   async probe(host, { node, token, kubectl, timeout }: Args) {
-    const found = await getKind({ host, kubectl, timeout }, ['secrets', namespace, '-l', selectorOf(node)])
+    const found = await getKind({ host, kubectl: kubectlLine(kubectl), timeout }, [
+      'secrets',
+      namespace,
+      '-l',
+      selectorOf(node),
+    ])
     return {
       token: token === null ? `${random(6)}.${random(16)}` : parseToken(token).secret,
       found: found ?? [],
@@ -45,7 +51,7 @@ export const k3sJoinToken = defineModule({
     return { summary: [`register the join token of ${node}`], data: { secret, names } }
   },
   async apply(host, { kubectl, timeout }, { data: { secret, names } }) {
-    const client = { host, kubectl, timeout }
+    const client = { host, kubectl: kubectlLine(kubectl), timeout }
     await mustKubectl(client, ['delete', 'secret', ...names, namespace, '--ignore-not-found'])
     await mustKubectl(client, ['create', '-f', '-'], [secret])
     return {}

@@ -7,9 +7,11 @@ import { defaultConfigFile } from 'tsplay/roles/kube_ownership/lib/k3s/script.js
 const args = z.strictObject({
   installation: z
     .looseObject({
-      unit: text.nullable(),
-      sources: z.array(path),
-      settings: z.looseObject({ 'token-file': text.optional() }),
+      unit: text.nullable().describe('The name of the service.'),
+      sources: z.array(path).describe('The files with its settings.'),
+      settings: z
+        .looseObject({ 'token-file': text.optional().describe('The file with the token.') })
+        .describe('Its settings.'),
     })
     .default({ unit: null, sources: [], settings: {} })
     .describe('`facts.k3s`. Without it, only config.yaml is read.'),

@@ -11,3 +11,11 @@
   failed_when: false
   when: k3s_image_archive !== null
   register: k3s_archive_manifest
+
+- name: Check that the archive could be read
+  fail:
+    code: local-file
+    msg: your machine has no zstd, so the pause image in <%= k3s_image_archive %> is unknown
+    remedies: [Install zstd]
+  run_once: true
+  when: /zstd.*(Cannot exec|not found|No such file)|Can't initialize filter/.test(k3s_archive_manifest.stderr ?? '')

@@ -13,14 +13,19 @@ export const listScript = shellScript(
   `request() {
   eval "exec $kubectl get \\"\\$@\\" --request-timeout=\${limit}s"
 }
-# A member that has started without a quorum serves only its metrics and its peers.
+# A member that has started without a quorum serves only its metrics and its peers. With IPv6 first, it listens on ::1.
+on_loopback() {
+  for address in 127.0.0.1 '[::1]'; do
+    (server="$1://$address:$2" && shift 2 && request "$@" --kubeconfig=/dev/null "--server=$server") 2>/dev/null && return
+  done
+}
 lacks_leader() {
-  [ -n "$pki" ] && request --raw /metrics --kubeconfig=/dev/null --server=http://127.0.0.1:2381 2>/dev/null | grep -qx 'etcd_server_has_leader 0'
+  [ -n "$pki" ] && on_loopback http 2381 --raw /metrics | grep -qx 'etcd_server_has_leader 0'
 }
 ask_as_peer() (
   export DISABLE_HTTP2=1
-  request --raw /members --kubeconfig=/dev/null --server=https://127.0.0.1:2380 "--certificate-authority=$pki/etcd/peer-ca.crt" \\
-    "--client-certificate=$pki/etcd/peer-server-client.crt" "--client-key=$pki/etcd/peer-server-client.key" 2>/dev/null
+  on_loopback https 2380 --raw /members "--certificate-authority=$pki/etcd/peer-ca.crt" \\
+    "--client-certificate=$pki/etcd/peer-server-client.crt" "--client-key=$pki/etcd/peer-server-client.key"
 )
 list_nodes() {
   request nodes -o "jsonpath=$columns" 2>&1 </dev/null &

@@ -34,7 +34,9 @@ const installerVariables: Readonly<Record<string, string>> = {
 /** Returns a problem for each variable of k3s's installer, which tsplay does not run. */
 export function installerProblems(names: readonly string[]): readonly string[] {
   return names
-    .filter((name) => /^(INSTALL_K3S_|GITHUB_URL$|ARCH$)/.test(name) && name !== 'INSTALL_K3S_SKIP_SELINUX_RPM')
+    .filter(
+      (name) => /^(INSTALL_K3S_|GITHUB_URL$|ARCH$)/.test(name) && name !== 'INSTALL_K3S_SKIP_SELINUX_RPM',
+    )
     .map((name) => {
       const replacement = installerVariables[name]
       const advice = replacement === undefined ? 'delete it' : `use ${replacement} instead`

@@ -8,3 +8,12 @@
 - name: Look for risks that the cluster has kept
   set_fact: { kube_status_risks: "<%= k3sKeptRisks(k3s_servers, k3s_agents, hostvars) %>" }
   run_once: true
+
+- name: Look for a snapshot to restore
+  when: kube_is_server && kube_status_answered === null && k3s_server_settings['etcd-s3'] === true
+  block:
+    - include_role: { name: k3s_s3, tasks_from: list }
+
+    - name: Note the newest snapshot in S3
+      set_fact: { kube_status_snapshot: "<%= { time: k3sNewestUpload(k3s_bucket_listing.objects ?? []), has_token: k3s_token_given } %>" }
+      run_once: true

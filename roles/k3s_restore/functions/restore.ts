@@ -223,14 +223,17 @@ export const k3sRestoreReport = pure(
     k3s_restore_release: Text
     k3s_version: Text
     k3s_has_new_servers?: boolean
+    /** Whether the restore has left out agents. */
+    skips?: boolean
   }) => {
+    const skip = input.skips ? { cluster_skip_unreachable: true } : {}
     const { from, k3s_stale_nodes: stale, k3s_restore_token: restored, k3s_restore_release: release } = input
     const isOtherToken = restored !== null && input.k3s_token_given && !restored.endsWith(`:${input.token}`)
     return [
       `the cluster is restored ${from === null ? `to its state at ${input.k3s_restore_time}` : `with the data of ${from}`}`,
       ...(stale.length > 0 && !input.delete_stale
         ? [
-            `nodes without a host: ${hostList(stale, { noun: 'node', isWhole: true })}. To delete them, run ${commandText('remove-node', { node: stale.join(',') })}`,
+            `nodes without a host: ${hostList(stale, { noun: 'node', isWhole: true })}. To delete them, run ${commandText('remove-node', { node: stale.join(','), ...skip })}`,
           ]
         : []),
       ...(release && release !== input.k3s_version
@@ -240,7 +243,7 @@ export const k3sRestoreReport = pure(
         : []),
       ...(input.k3s_has_new_servers
         ? [
-            `to give the new servers their labels, manifests and backup schedule, run ${commandText('cluster')}. For a new address, also run ${commandText('kubeconfig')}`,
+            `to give the new servers their labels, manifests and backup schedule, run ${commandText('cluster', skip)}. For a new address, also run ${commandText('kubeconfig')}`,
           ]
         : []),
       ...(isOtherToken

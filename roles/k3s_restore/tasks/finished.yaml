@@ -35,6 +35,10 @@
   loop: <%= k3s_stale_nodes %>
   when: k3s_deletes_stale
 
+- include_role: { name: kube_node, tasks_from: delete-pods }
+  vars: { kube_pods_host: <%= k3s_restore_api_host %>, kube_deleted_nodes: <%= k3s_stale_nodes %> }
+  when: k3s_deletes_stale
+
 - name: Delete the old data
   shell: |
     cd <%= quote(k3s_data_dir) %>/server || exit

@@ -113,6 +113,7 @@ k3s_fits_backup: <%= kubeNodesFitBackup(k3s_backup_path, k3s_nodes, hostvars) %>
 k3s_restore_target: <%= kubeBackupOrigin(facts.k3s.cluster, { ansible_inventory_sources, kube_servers, kube_addresses }) %>
 k3s_restore_report: >-
   <%= k3sRestoreReport({
+    skips: kubeSilentHosts(kube_agents, hostvars).length > 0,
     from, k3s_restore_time, k3s_stale_nodes, delete_stale: k3s_deletes_stale, k3s_restore_token, k3s_token_given, token, k3s_server_data_dir,
     k3s_restore_server, k3s_restore_release, k3s_version, k3s_has_new_servers
   }) %>

@@ -12,12 +12,10 @@ const withoutPrefix = (settings: Settings): Settings =>
     ),
   )
 
-/** Returns the name of the Secret with the settings of S3, or null. k3s ignores it beside any other such setting. */
+/** Returns the name of the Secret with the settings of S3, or null. Settings without a bucket have no other source. */
 export const k3sBucketSecretName = pure(
   (settings: Settings): Text =>
-    Object.keys(withoutPrefix(settings)).length === 0
-      ? String(settings[`${prefix}config-secret`] ?? '') || null
-      : null,
+    settings[`${prefix}bucket`] ? null : String(settings[`${prefix}config-secret`] ?? '') || null,
 )
 
 function inSecret(json: string): Settings {
@@ -31,11 +29,15 @@ function inSecret(json: string): Settings {
 }
 
 function inEnvironment(lines: readonly string[]): Settings {
-  const { AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY, AWS_SESSION_TOKEN } = readEnvironment(lines.join('\n'))
+  const variables = readEnvironment(lines.join('\n'))
+  const either = (name: string) => variables[name] ?? variables[name.toLowerCase()]
   const keys = {
-    'access-key': AWS_ACCESS_KEY_ID,
-    'secret-key': AWS_SECRET_ACCESS_KEY,
-    'session-token': AWS_SESSION_TOKEN,
+    'access-key': variables.AWS_ACCESS_KEY_ID,
+    'secret-key': variables.AWS_SECRET_ACCESS_KEY,
+    'session-token': variables.AWS_SESSION_TOKEN,
+    'http-proxy': either('HTTP_PROXY'),
+    'https-proxy': either('HTTPS_PROXY'),
+    'no-proxy': either('NO_PROXY'),
   }
   return Object.fromEntries(Object.entries(keys).filter(([, value]) => value))
 }

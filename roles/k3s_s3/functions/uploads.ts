@@ -1,5 +1,6 @@
 import { pure } from 'tsplay'
 import type { Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { StoredObject } from '../lib/answers.js'
 
 /** An ETCDSnapshotFile. */
 interface SnapshotRecord {
@@ -35,3 +36,8 @@ export const k3sUploadFailure = pure((json: string, node: string): Text => {
   )
   return isOver ? null : `its upload to S3 has failed: ${failed.error!.message}`
 })
+
+/** Returns when the newest object was written, in seconds since 1970, or null. */
+export const k3sNewestUpload = pure((objects: readonly StoredObject[]): number | null =>
+  objects.length === 0 ? null : objects.reduce((newest, { written }) => Math.max(newest, written), 0),
+)

@@ -1,3 +1,4 @@
+import { posix } from 'node:path'
 import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { signedUrl } from './signature.js'
 
@@ -15,6 +16,8 @@ export interface Bucket {
   /** Files on the server, or certificates in base64. */
   readonly authorities: readonly string[]
   readonly proxy: string | undefined
+  /** The hosts that a proxy of the environment does not serve. */
+  readonly noProxy: string | undefined
 }
 
 /**
@@ -36,16 +39,18 @@ export function bucketOf(settings: Settings): Bucket | undefined {
   const prefersHost =
     (/\.amazonaws\.com$/.test(endpoint) && !name.includes('.')) || endpoint.includes('aliyun')
   const isVirtualHosted = lookup === 'dns' || (lookup !== 'path' && prefersHost)
-  const folder = text('folder')?.replace(/^\/+|\/+$/g, '')
+  // k3s joins the folder and the name as paths, which keeps a leading slash.
+  const prefix = posix.join(text('folder') ?? '', '_').slice(0, -1)
   return {
-    location: `s3://${name}${folder ? `/${folder}` : ''}`,
+    location: `s3://${name}/${prefix}`.slice(0, -1),
     origin: `${isOn('insecure') ? 'http' : 'https'}://${isVirtualHosted ? `${name}.` : ''}${endpoint}`,
     root: isVirtualHosted ? '' : `/${name}`,
-    prefix: folder ? `${folder}/` : '',
+    prefix,
     credentials: { accessKey, secretKey, sessionToken: text('session-token'), region },
     verifies: !isOn('skip-ssl-verify'),
     authorities: text('endpoint-ca')?.split(' ') ?? [],
-    proxy: text('proxy'),
+    proxy: text('proxy') ?? text(isOn('insecure') ? 'http-proxy' : 'https-proxy'),
+    noProxy: text('proxy') ? undefined : text('no-proxy'),
   }
 }
 

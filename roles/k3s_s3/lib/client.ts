@@ -49,6 +49,7 @@ function curlClient(prober: ProbeHost, bucket: Bucket, ca: string, seconds: numb
       'speed-limit = 1024',
       ...(bucket.verifies ? [] : ['insecure']),
       ...(bucket.proxy ? [`proxy = ${JSON.stringify(bucket.proxy === 'none' ? '' : bucket.proxy)}`] : []),
+      ...(bucket.noProxy ? [`noproxy = ${JSON.stringify(bucket.noProxy)}`] : []),
     ]
     const { code, stdout, stderr } = await host.run(curlScript({ ca, output }, { stdin: options.join('\n') }))
     if (code !== 0)

@@ -191,7 +191,7 @@ function restartNote(
   hasSettings: boolean,
   upgrades: boolean,
 ): Text {
-  if (upgrades && wanted.saves && actual.datastore === 'sqlite')
+  if ((upgrades || wanted.etcd) && wanted.saves && actual.datastore === 'sqlite')
     return 'k3s stops while its database is copied'
   if (wanted.settings !== null && !actual.managed) return 'adoption'
   if (runtime === 'pods') return 'container runtime or cgroup driver'

@@ -25,4 +25,8 @@
       file: { path: <%= k3s_binary_path %>, src: <%= k3s_release_path %>, state: hard, force: true }
       register: k3s_switched
 
+- name: Save the data before it moves to etcd
+  include_role: { name: k3s_upgrade, tasks_from: database }
+  when: k3s_upgrade_snapshot && facts.k3s.role === 'server' && facts.k3s.datastore === 'sqlite' && k3s_has_etcd
+
 - import_tasks: start.yaml

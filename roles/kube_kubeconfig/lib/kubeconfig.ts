@@ -1,5 +1,6 @@
 import { X509Certificate } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
+import { optionText } from 'tsplay/kit'
 import { type Identity, isSameCluster, readIdentity } from 'tsplay/roles/kube_cluster/lib/identity.js'
 import { serverName, withAddress } from './address.js'
 
@@ -205,7 +206,7 @@ export function addCluster(existing: Kubeconfig, access: ClusterAccess): Additio
     owner === 'rebuilt'
       ? `the cluster was built again, so the context ${userName} has a new CA. The former file is kept next to the kubeconfig`
       : owner === 'none' && name !== access.name
-        ? `other entries in the kubeconfig have the name ${access.name}, so the context of this cluster is ${userName}`
+        ? `other entries in the kubeconfig have the name ${access.name}, so the context of this cluster is ${userName}. If they are of a deleted cluster, add ${optionText('replace_context')}`
         : null
   return { kubeconfig, context: userName, warning, ...(isOwn && { via: true }) }
 }

@@ -32,8 +32,8 @@ const flagLeaves = (name: string, line: string): Leaf[] =>
     .trim()
     .split(/\s+(?=--)/)
     .map((words) => {
-      const [, flag, value] = /^(--[\w-]+)[=\s]*(.*)$/s.exec(words) ?? []
-      return flag ? [`${name} ${flag}`, value || 'true'] : [name, words]
+      const [, flag, equals, value] = /^(--[\w-]+)(=?)\s*(.*)$/s.exec(words) ?? []
+      return flag ? [`${name} ${flag}`, value || (equals ? "''" : 'true')] : [name, words]
     })
 
 function parsed(name: string, value: unknown): unknown {

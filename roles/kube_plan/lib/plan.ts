@@ -107,14 +107,19 @@ export function planOf(spec: Spec, state: State, request: Request): Plan {
   const warnings = [
     ...withDefaultCode('skipped', skippedWarnings(cluster, request)),
     ...withDefaultCode('not-ready', readinessWarnings(cluster, request)),
-    ...changes.flatMap(({ warning, advice }) => [
-      warning ? withCode('one-way', warning) : [],
-      advice ? withCode('manual-step', advice) : [],
-    ]).flat(),
+    ...changes
+      .flatMap(({ warning, advice }) => [
+        warning ? withCode('one-way', warning) : [],
+        advice ? withCode('manual-step', advice) : [],
+      ])
+      .flat(),
     ...withDefaultCode('volume-loss', losses),
     ...withDefaultCode('expelled', rejoins),
     ...unlocated,
-    ...withDefaultCode('drain', drained.flatMap((turn) => drainWarnings(cluster, turn, request.force, request.forceDrain))),
+    ...withDefaultCode(
+      'drain',
+      drained.flatMap((turn) => drainWarnings(cluster, turn, request.force, request.forceDrain)),
+    ),
     ...withDefaultCode('removed-api', apiWarnings(cluster, request)),
     ...reset.map((problem) => withCode('unsafe-reset', `forced: ${asProblem(problem).cause}`)),
   ]

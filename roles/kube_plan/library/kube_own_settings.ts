@@ -1,6 +1,10 @@
 import { type Control, defineControl, z } from 'tsplay'
 import { documentedVariables } from 'tsplay/kit'
+import { isGiven } from 'tsplay/roles/kube_cluster/lib/given.js'
 import { settingLines, showsValue } from '../lib/own-settings.js'
+
+/** The names of `token` in other installers. */
+const tokensOfOthers = ['k3s_token', 'k3s_control_token']
 
 /** Evaluates a template. Hides an encrypted value, and paths of this machine, which would bind a saved plan to it. */
 function computed(name: string, control: Control): unknown {
@@ -29,8 +33,8 @@ export const kubeOwnSettings = defineControl({
     const { scope } = control
     const other = scope.lookup('kube_is_server')?.value ? 'agent' : 'server'
     const lines = [...documentedVariables()].flatMap(([name, { option }]) => {
-      const { origin, value } = scope.explain?.(name)?.winner ?? {}
-      if (!origin || !/(group|host|extra)-vars/.test(origin.layer)) return []
+      const { value } = scope.explain?.(name)?.winner ?? {}
+      if (![name, ...(name === 'token' ? tokensOfOthers : [])].some((each) => isGiven(scope, each))) return []
       if ([`${other}_config_yaml`, `extra_${other}_args`].includes(name)) return []
       if (option.no_log) return settingLines({ name, value: undefined })
       if (value?.constant) return settingLines({ name, value: value.constant.value })

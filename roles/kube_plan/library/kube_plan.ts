@@ -1,5 +1,5 @@
 import { defineControl, ModuleFailure, z } from 'tsplay'
-import { bool, text } from 'tsplay/kit'
+import { bool } from 'tsplay/kit'
 import type { Request } from 'tsplay/roles/kube_state/lib/request.js'
 import type { State } from 'tsplay/roles/kube_state/lib/state.js'
 import { clusterArguments, typed } from '../lib/arguments.js'

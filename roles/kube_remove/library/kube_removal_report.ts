@@ -1,6 +1,7 @@
 import { defineControl, z } from 'tsplay'
 import { bool, name, text } from 'tsplay/kit'
 import { answersArgument, hostsArgument, viewOf } from 'tsplay/roles/kube_cluster/lib/cluster-args.js'
+import { isGiven } from 'tsplay/roles/kube_cluster/lib/given.js'
 import { reportRemoval } from '../lib/removal-report.js'
 
 export const kubeRemovalReportModule = defineControl({
@@ -25,8 +26,12 @@ export const kubeRemovalReportModule = defineControl({
     endpoint: text.describe('`api_endpoint`'),
   }),
   readOnly: true,
-  run({ answers, hosts, ...rest }) {
-    const lines = reportRemoval({ ...viewOf(answers, hosts), ...rest })
+  run({ answers, hosts, endpoint, ...rest }, { scope }) {
+    // The default moves to another server by itself.
+    const isFixed = ['api_endpoint', 'k3s_registration_address', 'master_ip'].some((each) =>
+      isGiven(scope, each),
+    )
+    const lines = reportRemoval({ ...viewOf(answers, hosts), ...rest, endpoint: isFixed ? endpoint : '' })
     return { fields: { lines }, says: lines }
   },
 })

@@ -92,6 +92,9 @@
       when: "!ansible_check_mode"
       run_once: true
 
+- include_role: { name: kube_node, tasks_from: delete-pods }
+  vars: { kube_pods_host: <%= kube_removal.api_host %>, kube_deleted_nodes: "<%= kube_removed_nodes.map(node => node.name) %>" }
+
 # Release the virtual address before the other servers block this host in their firewalls.
 - include_role: { name: api_vip, tasks_from: remove }
   when: kube_leaving_host_reachable && kube_own_facts?.api_vip === true && kube_has_left

@@ -40,6 +40,9 @@ export function absentLines({ hosts }: ClusterStatus): Line[] {
         ),
         ...(role === 'agent' ? way('Work without it', skip) : []),
         ...(node ? way('Remove it', { command: 'remove-node', options: { node } }) : []),
+        ...(node && role === 'server'
+          ? way('List a new host in its place, and run', { command: 'apply', options: { prune_nodes: true } })
+          : []),
         ...(node && pool
           ? way('Replace it with a spare host', { command: 'replace', options: { pool, old: host.host } })
           : []),

@@ -17,8 +17,16 @@ export interface ClusterItem {
     readonly namespace?: string
     readonly labels?: Readonly<Record<string, string>>
     readonly annotations?: Readonly<Record<string, string>>
+    readonly ownerReferences?: readonly { readonly kind: string }[]
   }
-  readonly spec?: { readonly unschedulable?: boolean; readonly nodeName?: string }
+  readonly spec?: {
+    readonly unschedulable?: boolean
+    readonly nodeName?: string
+    readonly volumes?: readonly {
+      readonly name: string
+      readonly persistentVolumeClaim?: { readonly claimName: string }
+    }[]
+  }
   readonly status?: {
     readonly conditions?: readonly Condition[]
     readonly nodeInfo?: { readonly kubeletVersion: string }
@@ -74,22 +82,40 @@ export function nodeOf({ metadata, spec, status }: ClusterItem, { voters, zones,
   }
 }
 
-/** Whether a pod is healthy: it has succeeded, or it is running with all containers ready. */
-export function isHealthyPod({ status }: ClusterItem): boolean {
-  if (status?.phase === 'Succeeded') return true
-  return status?.phase === 'Running' && (status.containerStatuses ?? []).every(({ ready }) => ready !== false)
+const readiness = ({ status }: ClusterItem): string | undefined =>
+  status?.conditions?.find(({ type }) => type === 'Ready')?.status
+
+/** Returns why a pod does not run, or null. Its own status is only the last report of its node. */
+function podState(pod: ClusterItem, nodes: ReadonlyMap<string, ClusterItem>): string | null {
+  const { metadata, spec, status } = pod
+  if (status?.phase === 'Succeeded') return null
+  if (spec?.nodeName !== undefined) {
+    const node = nodes.get(spec.nodeName)
+    const endsWithNode = metadata.ownerReferences?.some(({ kind }) => kind === 'DaemonSet' || kind === 'Node')
+    if (!node) return endsWithNode ? null : 'lost'
+    if (readiness(node) === 'Unknown') return 'no report'
+  }
+  const containers = status?.containerStatuses ?? []
+  const isRunning = status?.phase === 'Running'
+  if (isRunning && readiness(pod) !== 'False' && containers.every(({ ready }) => ready !== false)) return null
+  const waiting = containers.find(({ state }) => state?.waiting?.reason)?.state?.waiting?.reason
+  return waiting ?? status?.reason ?? (isRunning ? 'not ready' : (status?.phase ?? 'unknown'))
 }
 
-export function podOf({ metadata, spec, status }: ClusterItem) {
-  const waitingReasons = (status?.containerStatuses ?? []).flatMap(
-    ({ state }) => state?.waiting?.reason ?? [],
-  )
-  const phase = status?.phase === 'Running' ? 'not ready' : (status?.phase ?? 'unknown')
-  return {
-    name: `${metadata.namespace}/${metadata.name}`,
-    node: spec?.nodeName ?? null,
-    state: waitingReasons[0] ?? status?.reason ?? phase,
-  }
+/** Lists the pods that should run and do not. */
+export function podsNotRunning(items: readonly ClusterItem[]) {
+  const nodes = new Map(items.filter(({ kind }) => kind === 'Node').map((node) => [node.metadata.name, node]))
+  return items.flatMap((item) => {
+    const state = item.kind === 'Pod' ? podState(item, nodes) : null
+    const { namespace, name } = item.metadata
+    return state === null ? [] : { name: `${namespace}/${name}`, node: item.spec?.nodeName ?? null, state }
+  })
 }
+
+export const podText = ({ name, state, node }: ReturnType<typeof podsNotRunning>[number]): string =>
+  `pod ${name}: ${state}${node === null ? '' : ` on ${node}`}`
+
+/** @param said the answer to `kubectl get nodes,pods`, or null */
+export const itemsOf = (said: string | null): ClusterItem[] | null => JSON.parse(said ?? '{}').items ?? null
 
 export type Node = ReturnType<typeof nodeOf> & { readonly host: string | null }

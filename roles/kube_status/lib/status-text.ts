@@ -1,7 +1,7 @@
 import { commandLine, hostList } from 'tsplay/kit'
 import { absentLines, durationText } from './absent.js'
 import { diagnosisLines, type Line, prose, stepLines, verbatim } from './diagnosis/text.js'
-import { hostsByText } from './diagnosis/types.js'
+import { causes, type Diagnosis, hostsByText } from './diagnosis/types.js'
 import type { ClusterStatus } from './status.js'
 
 /** The columns fit an 80-column terminal. Problems, and values that most hosts share, are printed below the table. */
@@ -54,11 +54,16 @@ const emptyHosts = ({ hosts }: ClusterStatus): string[] =>
   hosts.flatMap((host) => (host.reachable && host.service === null && host.ready === null ? host.host : []))
 
 /** Lists each remedy of the problems without a diagnosis once. */
-function remedyLines({ findings }: ClusterStatus): Line[] {
+function remedyLines({ findings, diagnoses }: ClusterStatus): Line[] {
   const steps = new Map(
     findings.flatMap(({ remedy }) => (remedy ? [[remedy.command ?? remedy.text, remedy] as const] : [])),
   )
-  return steps.size === 0 ? [] : [prose('next:', 2), ...stepLines([...steps.values()])]
+  return steps.size === 0
+    ? []
+    : [
+        diagnoses.length > 0 ? prose('if other problems remain:') : prose('next:', 2),
+        ...stepLines([...steps.values()]),
+      ]
 }
 
 function certificateLines({ hosts }: ClusterStatus): string[] {
@@ -69,6 +74,9 @@ function certificateLines({ hosts }: ClusterStatus): string[] {
 function backupLines({ backup_age_seconds: age }: ClusterStatus): string[] {
   return age === null ? [] : [`backups: the newest on a server is ${durationText(age)} old`]
 }
+
+/** Negative for a cause that must be repaired before the unreachable hosts, positive for one that needs them. */
+const place = ({ cause }: Diagnosis): number => causes.indexOf(cause) - causes.indexOf('unreachable')
 
 /** Returns the summary lines below the table. */
 export function statusLines(
@@ -89,10 +97,11 @@ export function statusLines(
       : [
           prose('problems:'),
           ...truncateProblems(problems),
-          ...remedyLines(status),
+          ...diagnosisLines(status.diagnoses.filter((each) => place(each) < 0)),
           // These hosts have several options, which are no sequence of steps.
-          ...diagnosisLines(status.diagnoses.filter(({ cause }) => cause !== 'unreachable')),
           ...(status.answers ? absentLines(status) : []),
+          ...diagnosisLines(status.diagnoses.filter((each) => place(each) > 0)),
+          ...remedyLines(status),
         ]
   if (!status.answers)
     return [

@@ -6,7 +6,7 @@ import { doubtfulHosts, doubtText } from 'tsplay/roles/kube_skip/lib/doubt.js'
 import { diagnose } from './diagnosis/diagnose.js'
 import type { Case, Diagnosis, Patient } from './diagnosis/types.js'
 import { type Check, ofCluster, ofHosts, textsOf, withRemedies } from './findings.js'
-import { type ClusterItem, isHealthyPod, type Node, type NodeContext, nodeOf, podOf } from './items.js'
+import { type ClusterItem, type Node, type NodeContext, nodeOf, podsNotRunning, podText } from './items.js'
 
 /** The data that this run has collected from a host. */
 export interface HostView {
@@ -173,7 +173,7 @@ export interface StatusRequest extends NodeContext {
   /** Members of etcd that are not nodes. */
   readonly agentless?: readonly { readonly learner: boolean; readonly healthy: boolean }[]
   readonly repair?:
-    | Pick<Case, 'members' | 'answered' | 'backup' | 'endpoint' | 'tsplay' | 'timeout'>
+    | Pick<Case, 'members' | 'answered' | 'backup' | 'snapshot' | 'endpoint' | 'tsplay' | 'timeout'>
     | undefined
   readonly minDays: number
   readonly now: Date
@@ -196,7 +196,7 @@ export function statusOf(request: StatusRequest) {
   const unmatched = (nodes ?? []).flatMap(({ name, host }) => (host === null ? name : []))
   const doubtful = doubtfulHosts(nodes ?? [], inventory)
   const unlisted = doubtful.length > 0 ? [] : unmatched
-  const pods = (items ?? []).filter((item) => item.kind === 'Pod' && !isHealthyPod(item)).map(podOf)
+  const pods = podsNotRunning(items ?? [])
   const members = items === null ? [] : membersOf(request)
   const state = caseOf(request, hosts, nodes, unlisted)
   const diagnoses = state ? diagnose(state) : []
@@ -217,10 +217,7 @@ export function statusOf(request: StatusRequest) {
       unlisted.map((name) => `node ${name} is not in the inventory`),
     ),
   ]
-  const ofPods = ofCluster(
-    'pod',
-    pods.map(({ name, state, node }) => `pod ${name}: ${state}${node === null ? '' : ` on ${node}`}`),
-  )
+  const ofPods = ofCluster('pod', pods.map(podText))
   return {
     cluster,
     time: now.toISOString(),
@@ -269,16 +266,31 @@ function caseOf(
 ): Case | undefined {
   if (repair === undefined) return undefined
   const nodesByName = new Map(nodes?.map((node) => [node.name, node]))
-  const patients = views.flatMap(({ host, server, look, wanted, evidence, blocked }, at): Patient[] => {
-    const found = hosts[at]!
-    const unit = lookValue(look ?? '', 'unit')
-    if (!found.reachable || unit === null || evidence === undefined) return []
-    const { name, service, installed } = found
-    const [node, expires] = [nodesByName.get(name) ?? null, firstExpiry(look!)]
-    return [
-      { ...evidence, host, name, server, unit, service: service!, installed, wanted, node, expires, blocked },
-    ]
-  })
+  const patients = views.flatMap(
+    ({ host, server, look, wanted, evidence, blocked, installedRole }, at): Patient[] => {
+      const found = hosts[at]!
+      const unit = lookValue(look ?? '', 'unit')
+      if (!found.reachable || unit === null || evidence === undefined) return []
+      const { name, service, installed } = found
+      const [node, expires] = [nodesByName.get(name) ?? null, firstExpiry(look!)]
+      return [
+        {
+          ...evidence,
+          ...(installedRole === 'agent' && { apiError: null }),
+          host,
+          name,
+          server,
+          unit,
+          service: service!,
+          installed,
+          wanted,
+          node,
+          expires,
+          blocked,
+        },
+      ]
+    },
+  )
   const unreachable = hosts.flatMap(({ host, reachable }) => (reachable ? [] : host))
   const inRun = new Set(views.map(({ host }) => host))
   const listed = assessment?.members?.flatMap(({ host, isGone }) => (isGone ? [] : host!))

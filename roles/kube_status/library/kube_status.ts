@@ -6,7 +6,7 @@ import { alignColumns } from 'tsplay/roles/kube_cluster/lib/table.js'
 import type { Assessment } from 'tsplay/roles/kube_state/lib/assessment.js'
 import { plainLine, prose, verbatim } from '../lib/diagnosis/text.js'
 import { shellWord } from '../lib/diagnosis/types.js'
-import type { ClusterItem } from '../lib/items.js'
+import { itemsOf } from '../lib/items.js'
 import { type HostView, statusOf } from '../lib/status.js'
 import { statusLines, statusRows } from '../lib/status-text.js'
 
@@ -99,6 +99,12 @@ export const kubeStatusModule = defineControl({
       Assessment | undefined
     >,
     backup: text.nullable().default(null).describe('The newest backup of this cluster.'),
+    snapshot: z
+      .strictObject({ time: z.number().nullable(), has_token: bool })
+      .optional()
+      .describe(
+        'Set if the servers upload to S3: the time of the newest snapshot, and whether the inventory has the token.',
+      ),
     endpoint: text
       .nullable()
       .default(null)
@@ -135,11 +141,11 @@ export const kubeStatusModule = defineControl({
     answered,
     assessment,
     backup,
+    snapshot,
     endpoint,
     inventories,
     timeout,
   }) {
-    const items = said === null ? null : (JSON.parse(said) as { items: ClusterItem[] }).items
     const status = statusOf({
       cluster,
       distribution,
@@ -150,7 +156,7 @@ export const kubeStatusModule = defineControl({
       problems,
       warnings,
       backupAge,
-      items,
+      items: itemsOf(said),
       agentless,
       voters,
       zones,
@@ -160,6 +166,7 @@ export const kubeStatusModule = defineControl({
         members: etcd ? members : [],
         answered,
         backup,
+        snapshot,
         endpoint,
         tsplay: commandLine(inventories),
         timeout,

@@ -12,8 +12,7 @@
   when: kube_status_peers.length > 1 && kube_status_peers.includes(inventory_hostname)
 
 - name: Query the cluster
-  command: &ask
-    argv: "<%= [...kube_kubectl_argv, 'get', 'nodes,pods', '--all-namespaces', '-o', 'json', `--request-timeout=${10 * cluster_timeout_factor}s`] %>"
+  command: { argv: <%= kube_status_request %> }
   timeout: <%= 30 * cluster_timeout_factor %>
   check_mode: false
   changed_when: false
@@ -22,13 +21,17 @@
   register: kube_status_query
 
 - name: Query the other servers
-  command: *ask
+  command: { argv: <%= kube_status_request %> }
   timeout: <%= 30 * cluster_timeout_factor %>
   check_mode: false
   changed_when: false
   failed_when: false
   when: kube_status_running.includes(inventory_hostname) && hostvars[kube_status_first_server].kube_status_query.rc !== 0
   register: kube_status_retry
+
+# The survey may have met an election of etcd.
+- include_role: { name: kube_survey, tasks_from: api }
+  when: kube_status_is_partial
 
 - name: Look for failed charts
   kube_failed_charts: { controller: "<%= kube_distribution === 'k3s' %>", kubectl: <%= kube_kubectl %>, timeout: <%= 10 * cluster_timeout_factor %> }
@@ -53,11 +56,9 @@
 - include_role: { name: firewall, tasks_from: status }
   when: kube_status_is_node
 
-- name: Read the volumes of pods that cannot be scheduled
-  kube_volumes: { kubectl: <%= kube_kubectl %>, timeout: <%= 10 * cluster_timeout_factor %> }
-  failed_when: false
-  when: inventory_hostname === kube_status_answered && kube_status_said.includes('"Unschedulable"')
-  register: kube_status_volumes
+- include_role: { name: kube_volumes, tasks_from: awaited }
+  vars: { kube_volumes_host: <%= kube_status_answered %>, kube_awaited_claims: <%= kube_status_waits %> }
+  when: kube_status_waits.length > 0
 
 - name: Compare the cluster with the inventory
   kube_status:
@@ -72,10 +73,12 @@
       control-plane: <%= kube_status_members.problems ?? [] %>
       network-policy: <%= kube_status_members.policies ?? [] %>
       unenforced-list: <%= kubeUnenforcedLists(ansible_play_hosts, hostvars) %>
+      lost-volume: <%= kubeLostClaims(ansible_play_hosts, hostvars, kube_status_waits, vars.kube_awaited_volumes) %>
+      api: "<%= kube_status_is_partial ? ['the members of the cluster could not be read: check the status again'] : [] %>"
       chart: <%= kube_status_chart_problems %>
       scheduled-backup: <%= kube_status_schedules.problems %>
     backup_age: <%= kube_status_schedules.age %>
-    warnings: <%= [...kube_status_members.warnings ?? [], ...vars.kube_status_risks ?? [], ...kube_status_schedules.warnings, ...kubeFirewallWarnings(ansible_play_hosts, hostvars), ...kubeStrandedClaims(hostvars[kube_status_answered]?.kube_status_volumes)] %>
+    warnings: <%= [...kube_status_members.warnings ?? [], ...vars.kube_status_risks ?? [], ...kube_status_schedules.warnings, ...kubeFirewallWarnings(ansible_play_hosts, hostvars)] %>
     said: <%= kube_status_said %>
     asked: <%= kube_servers.some(host => ansible_play_hosts_all.includes(host)) %>
     agentless: <%= kube_status_members.agentless ?? [] %>
@@ -84,8 +87,9 @@
     etcd: <%= kube_has_etcd %>
     members: <%= kube_etcd_servers %>
     answered: <%= kube_status_answered %>
-    assessment: <%= kubeAssessment(kube_spec, kube_state) %>
+    assessment: "<%= kube_status_is_partial ? omit : kubeAssessment(kube_spec, kube_state) %>"
     backup: <%= kubeNewestBackup(kube_status_backup_dir, kube_nodes, hostvars) %>
+    snapshot: <%= vars.kube_status_snapshot ?? omit %>
     endpoint: "<%= kube_distribution === 'kubeadm' ? kube_endpoint_server ?? api_endpoint : null %>"
     inventories: <%= ansible_inventory_sources %>
     timeout: <%= 120 * cluster_timeout_factor %>

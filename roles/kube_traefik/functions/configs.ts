@@ -64,7 +64,8 @@ export const kubeTraefikValuesText = pure((...lists: (readonly KubeObject[])[]):
  */
 const retrySince = ['v1.33.13+k3s2', 'v1.34.10+k3s1', 'v1.35.7+k3s1', 'v1.36.3+k3s1']
 
-const hasRetry = (release: string): boolean =>
+const hasRetry = (release: string | null): boolean =>
+  release !== null &&
   !isOlder(
     release,
     retrySince.find((first) => first.split('.')[1] === release.split('.')[1]) ?? retrySince.at(-1)!,
@@ -75,12 +76,13 @@ export const kubeFirstConfigsFile = pure((): string => firstConfigsFile)
 
 /**
  * Returns the HelmChartConfigs of a new cluster exactly as kube_addons would write them, so that Helm runs once.
+ * @param release null if only the files of airgap_dir tell it
  * @param ofFiles those of extra_manifests, which k3s applies itself
  */
 export const kubeFirstConfigs = pure(
   (
     charts: readonly string[],
-    release: string,
+    release: string | null,
     requested: readonly KubeObject[],
     ofFiles: readonly KubeObject[],
   ): string =>

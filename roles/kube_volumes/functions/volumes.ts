@@ -17,21 +17,3 @@ export const kubeBackupOmissions = pure(({ volumes }: { volumes?: readonly Volum
     ? `${text}; the cluster has none`
     : `${text}. Back these up separately: ${volumes.map(describeVolume).join(', ')}`
 })
-
-/** Names the claims whose volume is on a node that has left. Takes the result of kube_volumes. */
-export const kubeStrandedClaims = pure(
-  (found?: { volumes?: readonly Volume[]; nodes?: readonly string[] }): string[] =>
-    (found?.volumes ?? [])
-      .filter(
-        ({ kind, claim, released, nodes }) =>
-          kind === 'node' && claim !== null && !released && nodes.length > 0,
-      )
-      .filter(({ nodes }) => !nodes.some((node) => found!.nodes!.includes(node)))
-      .map(({ claim, nodes }) => {
-        const [namespace, name] = claim!.split('/')
-        return (
-          `the volume of the PVC ${claim} is on ${nodes.join(' and ')}, which left the cluster, so its pod stays Pending. ` +
-          `For an empty volume, run kubectl -n ${namespace} delete pvc ${name}, and create the PVC again`
-        )
-      }),
-)

@@ -15,7 +15,12 @@ export function planJson({ plan, hasChanges, redactor }: Prediction): string {
     changes: entriesOf([...plan.changes, ...[...plan.counted.values()].flat()]),
     steps: plan.steps.map(({ text }) => text),
     notes: plan.notes.map(({ text, hosts }) => ({ text, hosts })),
-    warnings: plan.warnings.map(({ code = null, cause, at = null, remedies }) => ({ code, cause, at, remedies })),
+    warnings: plan.warnings.map(({ code = null, cause, at = null, remedies }) => ({
+      code,
+      cause,
+      at,
+      remedies,
+    })),
     risks: plan.risks,
     skipped: plan.skipped,
   }

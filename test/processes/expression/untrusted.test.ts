@@ -107,7 +107,7 @@ describe('untrusted values in a run', () => {
   handlers: [{ name: "<%= given[0] %>", debug: { msg: called } }]
 `
     const ran = await play(playbook, {
-      args: ['--diff', '-e', JSON.stringify({ given: evil })],
+      args: ['--diff', '-e', `given: !unsafe ${JSON.stringify(evil)}`],
       answers: [evil[0]!],
       files: {
         'group_vars/web.yaml': 'from_inventory: "{{ given[0] }}"\n',
@@ -115,7 +115,7 @@ describe('untrusted values in a run', () => {
         [`files/odd/${name}.yaml`]: 'inner: seven\n',
       },
     })
-    expect(ran.stderr).toMatch(/^warning: -e: the template in 'given' is not evaluated.*\n.*\n$/)
+    expect(ran.stderr).toBe('')
     const first = evil[0]
     expect(ran.messages).toEqual([
       `h1: ${JSON.stringify(evil)}`,

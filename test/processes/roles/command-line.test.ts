@@ -29,15 +29,19 @@ it('accepts a command-line string for every boolean and numeric role variable', 
     .set('cluster_backup_retention', '10')
   expect([...extraVars.keys()]).toEqual(expect.arrayContaining(['cluster_scale_replicas', 'drain', 'keep']))
   const files = filesOfRun()
-  const load = (playbooks: readonly string[]) =>
+  const load = (playbooks: readonly string[], inventory = 'ha') =>
     loadPlan({
-      inventories: [resolve(root, 'inventories/ha.yaml')],
+      inventories: [resolve(root, `inventories/${inventory}.yaml`)],
       playbooks: playbooks.map((name) => resolve(root, 'playbooks', name)),
-      extraVars,
+      // The settings of the other distribution would be refused.
+      extraVars: new Map(
+        [...extraVars].filter(([name]) => name.startsWith('kubeadm_') === (inventory === 'kubeadm')),
+      ),
       files,
       cwd: root,
     })
   expect(() => load(names('playbooks').filter((name) => name.endsWith('.yaml')))).not.toThrow()
+  expect(() => load(['cluster.yaml'], 'kubeadm')).not.toThrow()
   extraVars.set('drain', 'perhaps')
   expect(() => load(['reboot.yaml'])).toThrow("variable 'drain' must be of type bool, not string")
 })

@@ -85,8 +85,13 @@ describe('a new server in a run that excludes the running servers', () => {
     const k3s = installation({ ...service, ...(config && { '/etc/rancher/k3s/config.yaml': config }) })
     return { k3s_settings_server: k3s }
   }
+  // No host is surveyed here, so the new server cannot copy the cluster's state of encryption.
   const problemsWith = async (given: object) => {
-    const [settings] = await values('s2', ['k3s_upgrade_settings'], { k3s_upgrade_hosts: ['s2'], ...given })
+    const [settings] = await values('s2', ['k3s_upgrade_settings'], {
+      k3s_upgrade_hosts: ['s2'],
+      k3s_encryption_settings: {},
+      ...given,
+    })
     return settingsProblems({ name: 's2', ...(settings as Omit<SettingsCheck, 'name'>) }).map(problemText)
   }
   const mismatchMessage = (key: string) =>

@@ -214,7 +214,8 @@ export class Cluster {
       'SIGKILL',
       `${playbook} ended early:\n${Buffer.concat(output).subarray(-3000)}`,
     )
-    await this.sh(host, "timeout 60 sh -c 'until pkill -9 -x kubeadm; do sleep 0.2; done'")
+    if (isKubeadm(this))
+      await this.sh(host, "timeout 60 sh -c 'until pkill -9 -x kubeadm; do sleep 0.2; done'")
   }
 
   addressOf(host: string): string {

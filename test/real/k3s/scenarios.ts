@@ -10,7 +10,7 @@ import { secretsSteps } from '../objects/packaged.js'
 import { objectsScenario } from '../objects/scenario.js'
 import { traefikSteps } from '../objects/traefik.js'
 import { offsiteScenario } from '../offsite/scenario.js'
-import { secretSteps } from '../offsite/secrets.js'
+import { earlierSecretSteps, secretSteps } from '../offsite/secrets.js'
 import { earlierSteps } from '../shared/earlier.js'
 import { ExampleCluster } from './example.js'
 import { installDatabase, installSqlite, removeNameServers } from './services.js'
@@ -84,6 +84,11 @@ export const k3sScenarios = {
     ...offsiteScenario('etcd'),
     lab: { nodes: 5, servers: 3, k3s: options.k3s },
     steps: secretSteps,
+  },
+  'k3s-earlier-secrets': {
+    ...offsiteScenario('etcd'),
+    lab: { nodes: 5, servers: 3, k3s: options.k3s },
+    steps: earlierSecretSteps,
   },
   'k3s-objects': objectsScenario(true),
   'k3s-encrypted': { ...packaged, steps: secretsSteps },

@@ -44,6 +44,7 @@ export const topologies = {
       'drain',
       'volumes',
       'reinstalled',
+      'lostWorkload',
       'renamed',
       'backup',
       'token',

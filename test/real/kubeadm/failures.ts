@@ -122,6 +122,16 @@ export async function move(cluster: Cluster): Promise<void> {
   await restore(cluster)
 }
 
+/** The backup of the last release has no encryption, so empty servers must not turn it on. */
+export async function earlierOnEmptyServers(cluster: Cluster): Promise<void> {
+  const backup = latestBackup(cluster)
+  await Promise.all(cluster.servers.map((host) => cluster.lab.fresh(host)))
+  await cluster.play('restore', `backup=${backup}`, cluster.confirmation)
+  for (const _round of [1, 2]) await cluster.play('reboot', '--limit=server')
+  await cluster.play('backup')
+  assert.ok(readFileSync(join(latestBackup(cluster), 'snapshot')).includes(secret))
+}
+
 /** A cluster without encryption keeps that state. So does its backup, also in a new cluster that encrypts. */
 export async function plainBackup(cluster: Cluster): Promise<void> {
   const freshHosts = () => Promise.all(cluster.hosts.map((host) => cluster.lab.fresh(host)))

@@ -118,7 +118,7 @@ export const kubeadmScenarios = {
   }),
   'kubeadm-in-use': scenarioOf({
     servers: 1,
-    steps: 'create again verify volumes reinstalled renamed reset',
+    steps: 'create again verify volumes reinstalled lostWorkload renamed reset',
   }),
   'kubeadm-broken': scenarioOf({
     servers: 1,
@@ -169,7 +169,10 @@ export const kubeadmScenarios = {
     steps:
       'check killed again check failover lostQuorum upgrade settings badFlags damagedMember deadApi replace backup restore hungKubelet shrink reset',
   }),
-  'kubeadm-earlier': scenarioOf({ servers: 3, steps: earlierSteps.join(' ') }),
+  'kubeadm-earlier': scenarioOf({
+    servers: 3,
+    steps: earlierSteps.join(' ').replace('earlierBackup', '$& earlierOnEmptyServers'),
+  }),
   'kubeadm-effects': effectsScenario,
   'kubeadm-plans': plansScenario,
   'kubeadm-objects': objectsScenario(false),

@@ -73,6 +73,7 @@ export class LossyCluster extends Cluster {
     servers: readonly string[],
     agents: readonly string[],
     vars: Record<string, unknown> = {},
+    build = this.build,
   ): Promise<void> {
     this.configure(servers, agents)
     this.set(vars)
@@ -84,7 +85,7 @@ export class LossyCluster extends Cluster {
         k3s_disable: ['traefik', 'servicelb', 'metrics-server', 'local-storage'],
       })
     await this.reinstall(this.hosts)
-    await this.tsplay(['apply', '--yes'])
+    await this.tsplay(['apply', '--yes'], { build })
     await this.addData()
   }
 

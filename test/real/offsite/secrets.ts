@@ -1,9 +1,11 @@
 /** Steps that check the tokens of agents and the encryption of Secrets, through changes and losses of three servers. */
 import assert from 'node:assert/strict'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { join, resolve } from 'node:path'
 import { issue } from '../../lab/k3s/src/pki/issue.js'
-import { expectSurvival } from '../k3s/secrets.js'
+import { options } from '../driver/options.js'
+import { buildIn } from '../driver/program.js'
+import { expectSurvival, restartTwice } from '../k3s/secrets.js'
 import {
   expectOwnTokens,
   reinstalledAgent,
@@ -86,4 +88,35 @@ export const secretSteps: Record<string, (site: Site) => Promise<void>> = {
   },
 
   remove: ({ cluster }) => removedAgent(cluster),
+}
+
+/** A cluster of the last release has no encryption, and its agent has the token of the servers. */
+export const earlierSecretSteps: Record<string, (site: Site) => Promise<void>> = {
+  async create(site) {
+    const { cluster } = site
+    assert.ok(options.earlier, 'this step needs --earlier DIR')
+    await cluster.create(servers, [keeper], uploads(site), buildIn(resolve(options.earlier)))
+    await cluster.sh('server-1', 'k3s etcd-snapshot save')
+    writeFileSync(join(cluster.dir, 'token'), await serverToken(cluster))
+  },
+
+  async fromBucket({ cluster }) {
+    await cluster.reinstall(servers)
+    await cluster.tsplay(['restore', '--snapshot', 'latest', '--snapshot-token-file', 'token'])
+    await restartTwice(cluster)
+    await cluster.tsplay(['apply', '--yes'])
+    await cluster.expectData()
+  },
+
+  /** The run is killed when the agent has its own token, and not all servers have restarted. */
+  async interruptedToken({ cluster }) {
+    const saved = `save_token=${join(cluster.dir, 'token')}`
+    await cluster.kill('token', keeper, '/etc/rancher/k3s/config.yaml', /::\w{6}\.\w{16}/, saved)
+    await cluster.play('token', saved)
+    assert.equal(
+      readFileSync(join(cluster.dir, 'token'), 'utf8').trim(),
+      secretPart(await serverToken(cluster)),
+    )
+    await expectSurvival(cluster)
+  },
 }

@@ -18,6 +18,7 @@ export const earlierSteps = [
   'earlierSetting',
   'earlierShrink',
   'earlierServer',
+  'earlierAgent',
 ]
 
 async function byEarlier(cluster: Cluster, command: string): Promise<void> {
@@ -31,12 +32,15 @@ export async function earlierCreate(cluster: Cluster): Promise<void> {
   await createCanaries(cluster)
 }
 
-/** No service and no part of the control plane restarts. */
+/** The plan has only tsplay's own scripts and the backups, and no service or part of the control plane restarts. */
 export async function earlierKept(cluster: Cluster): Promise<void> {
   const script =
     'systemctl show -P MainPID k3s k3s-agent kubelet containerd; pidof kube-apiserver etcd || true'
   const pids = () => cluster.onAll(script, [...servers, 'agent-1', 'agent-2'])
   const before = await pids()
+  const plan = JSON.parse((await cluster.run(['plan', '-i', 'inventory.yaml', '-o', 'json'])).stdout)
+  const changes: string[] = plan.changes.map(({ text }: { text: string }) => text)
+  assert.deepEqual([plan.steps, changes.filter((text) => !/tsplay-scripts|backup/.test(text))], [[], []])
   await apply(cluster)
   assert.deepEqual(await pids(), before)
 }
@@ -79,4 +83,10 @@ export async function earlierServer(cluster: Cluster): Promise<void> {
   await expectWiped(cluster, 'server-3')
   expectVoters(await readStatus(cluster), 3)
   await eventually(async () => assert.equal(await readOrder(cluster), 'one'))
+}
+
+export async function earlierAgent(cluster: Cluster): Promise<void> {
+  setHosts(cluster, cluster.servers, ['agent-2', 'server-3'])
+  await apply(cluster)
+  await expectNodes(cluster, ...cluster.servers, 'agent-2', 'server-3')
 }

@@ -16,6 +16,7 @@ import {
 import { damagedMember, deadApi } from './dead-api.js'
 import { dns, dnsKept } from './dns.js'
 import {
+  earlierAgent,
   earlierBackup,
   earlierCreate,
   earlierKept,
@@ -28,6 +29,7 @@ import { reinstalled, renamed, volumes } from './in-use.js'
 import { groups, person } from './person.js'
 import { badFlags } from './rollback.js'
 import { copiedBackup, expiringCertificate, forcedReboot, tunnel } from './unattended.js'
+import { lostWorkload } from './workloads.js'
 import { zones } from './zones.js'
 
 /** The steps shared by the k3s and kubeadm tests. */
@@ -47,6 +49,7 @@ export const sharedSteps = {
   volumes,
   renamed,
   reinstalled,
+  lostWorkload,
   badFlags,
   deadApi,
   damagedMember,
@@ -74,4 +77,5 @@ export const sharedSteps = {
   earlierSetting,
   earlierShrink,
   earlierServer,
+  earlierAgent,
 }

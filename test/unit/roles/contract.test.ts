@@ -29,6 +29,7 @@ const k3sNames = new Set(
 )
 // Both the shared roles and the k3s roles define these names.
 for (const name of [
+  'airgap_dir',
   'backup_dir',
   'cluster_drain_timeout',
   'cluster_reboot_timeout',

@@ -102,9 +102,7 @@ describe('deferred includes', () => {
     loadPlan({ ...given, files, cwd: root, allowDeferral: true })
     const roles = [...paths].map((path) => /\/roles\/(\w+)\/(tasks|vars|defaults)/.exec(path)?.[1])
     expect(roles).toContain('kube_survey')
-    expect(roles.filter((role) => /^(kube_dns|kubeadm_(backup|etcd|external_ca))$/.test(role ?? ''))).toEqual(
-      [],
-    )
+    expect(roles.filter((role) => /^(kube_dns|kubeadm_(etcd|external_ca))$/.test(role ?? ''))).toEqual([])
   })
 
   it('are loaded eagerly if a role was edited after the build', () => {

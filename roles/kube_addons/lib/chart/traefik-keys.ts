@@ -90,9 +90,10 @@ const valueAt = (values: unknown, path: string): unknown =>
 const isSet = (value: unknown): boolean =>
   typeof value === 'object' ? Object.keys(value ?? {}).length > 0 : Boolean(value)
 
-/** The newer charts have these as their defaults. */
+/** The newer charts, or the values that k3s gives them, have these as their defaults. */
 const harmless: Readonly<Record<string, string>> = {
   'service.type': '"LoadBalancer"',
+  'service.ipFamilyPolicy': '"PreferDualStack"',
   'logs.access.fields.general.defaultmode': '"keep"',
   'ports.websecure.tls': '{"enabled":true}',
 }

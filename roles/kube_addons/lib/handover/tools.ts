@@ -5,6 +5,7 @@ import type { Cluster } from '../state/cluster.js'
 const toolMarks: readonly (readonly [tool: string, key: RegExp])[] = [
   ['Argo CD', /^argocd\.argoproj\.io\/(tracking-id|instance)$/],
   ['Flux', /^(kustomize|helm)\.toolkit\.fluxcd\.io\/name$/],
+  ['Flux', /^(resourceset\.)?fluxcd\.controlplane\.io\/name$/],
   ['kapp', /^kapp\.k14s\.io\/app$/],
   ['an ApplySet', /^applyset\.kubernetes\.io\/part-of$/],
   ['kpt', /^config\.k8s\.io\/owning-inventory$/],

@@ -1,11 +1,11 @@
 import type { Problem, Reason } from 'tsplay/kit'
 import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
 import { isUnknownKind, isWebhookDown } from '../state/dry-run.js'
+import { jobOf, noNode } from '../state/jobs.js'
 import { isPending } from '../state/releases.js'
 import { chartProblem, helmRemedy, unfinishedProblem } from './chart-problems.js'
 import type { ChartStep } from './charts.js'
 import type { Situation } from './situation.js'
-import { jobOf, noNode } from '../state/jobs.js'
 
 /** The decisions about the charts that need Helm. */
 export interface CheckedCharts {

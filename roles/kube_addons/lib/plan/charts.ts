@@ -49,7 +49,8 @@ export function unfinishedState(
   const release = cluster.releaseOf(chart)
   const job = isHelmChart(chart) ? jobOf(cluster.jobs, chart) : undefined
   if (release?.status === 'failed') return 'failed'
-  if (job && !job.hasSucceeded) return job.failures > 0 || release?.failures.length ? 'failed' : 'pending'
+  if (job && !job.hasSucceeded)
+    return job.failures > 0 || job.isOverlooked || release?.failures.length ? 'failed' : 'pending'
   // Nothing continues an interrupted run of Helm.
   if (release) return release.status === 'deployed' ? undefined : 'failed'
   return isRead && job?.policy !== undefined ? 'failed' : undefined

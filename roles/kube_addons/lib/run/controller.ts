@@ -95,6 +95,7 @@ async function awaitOutcome(
   const read = async (): Promise<Outcome | undefined> => {
     const job = await readJob(execution, chart)
     if (!follows(job, before.job)) return undefined
+    if (job.isOverlooked && (await restartJob(execution, job))) return undefined
     const isStuck = job.hasSucceeded || (job.obstacle && !execution.mayAddNetwork)
     stalls =
       isStuck && uidOf(job.object) === uidOf(last?.object) && job.hasSucceeded === last?.hasSucceeded

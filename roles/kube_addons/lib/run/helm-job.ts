@@ -15,7 +15,7 @@ export const follows = (job: ChartJob | undefined, former: ChartJob | undefined)
   job !== undefined && !job.object.metadata.deletionTimestamp && uidOf(job.object) !== uidOf(former?.object)
 
 const isIdle = (job: ChartJob): boolean =>
-  job.hasSucceeded || (!job.isRunning && (job.failures > 0 || job.obstacle !== undefined))
+  job.hasSucceeded || job.isOverlooked || (!job.isRunning && (job.failures > 0 || job.obstacle !== undefined))
 
 /** Makes k3s create a Job again, unless Helm may be at work in it. Returns whether it did. */
 export async function restartJob(execution: Execution, job: ChartJob | undefined): Promise<boolean> {

@@ -17,12 +17,17 @@ export interface ChartJob {
   readonly hasProxy: boolean
   /** Why its pod cannot start. */
   readonly obstacle: string | undefined
+  /** Whether Kubernetes has not seen it. That can happen to a Job that reuses a name, and k3s then never replaces it. */
+  readonly isOverlooked: boolean
   /** The arguments of `kubectl logs` for the last failed attempt. */
   readonly log: readonly string[] | undefined
 }
 
 /** The attempts after which an error no longer counts as transient. They take about a minute. */
 export const toleratedFailures = 4
+
+/** The Job controller gives every Job that it sees a status within this time. */
+const noticeMs = 30_000
 
 interface PodStatus {
   readonly conditions?: readonly { readonly reason?: string; readonly message?: string }[]
@@ -72,6 +77,9 @@ export function jobFrom(object: KubeObject, all: readonly KubeObject[]): ChartJo
     configHash: variable('CONFIG_HASH'),
     hasProxy: ['HTTP_PROXY', 'HTTPS_PROXY', 'ALL_PROXY'].some(variable),
     obstacle: pods.map(obstacleOf).find((text) => text !== undefined),
+    isOverlooked:
+      pods.length + Object.keys(object.status ?? {}).length === 0 &&
+      Date.now() - Date.parse(String(object.metadata.creationTimestamp)) > noticeMs,
     log: failing && [failing.metadata.name, `--previous=${!containerOf(failing)?.state.terminated}`],
   }
 }
@@ -97,7 +105,11 @@ export const jobOf = (jobs: readonly ChartJob[], { metadata: chart }: KubeObject
   )
 
 /** Returns Helm's last error in the log, which also has a trace of the Job's script. */
-export async function jobError(client: Client, { object, log }: ChartJob): Promise<string | undefined> {
+export async function jobError(
+  client: Client,
+  { object, log, isOverlooked }: ChartJob,
+): Promise<string | undefined> {
+  if (isOverlooked) return 'Kubernetes has not started its Job'
   if (log === undefined) return undefined
   const { stdout } = await runKubectl(client, [
     'logs',

@@ -122,6 +122,8 @@ export interface Case {
   readonly assessment?: Assessment | undefined
   /** The newest backup of this cluster on the controller. */
   readonly backup?: string | null
+  /** Set if the servers upload to S3. `time` is that of the newest snapshot in seconds, or null if none was listed. */
+  readonly snapshot?: { readonly time: number | null; readonly has_token: boolean } | undefined
   /** The server that `api_endpoint` names, or else `api_endpoint`. */
   readonly endpoint: string | null
   /** The command line that a playbook is appended to. */
@@ -163,7 +165,13 @@ export const confirmedRestore = (state: Case, text: string, source: Options): St
 export const isFixedEndpoint = ({ distribution, endpoint }: Case, names: readonly string[]): boolean =>
   distribution === 'kubeadm' && endpoint !== null && names.includes(endpoint)
 
-export const backupOption = ({ backup }: Case): Options => ({ backup: backup ?? 'DIRECTORY' })
+/** Returns the options of a restore from the newer of the backups and the snapshots in S3. */
+export function backupOption({ backup, snapshot }: Case): Options {
+  const taken =
+    Date.parse(backup?.replace(/^.*?([\d-]{10}T\d\d)(\d\d)(\d\d)Z[^/]*$/, '$1:$2:$3Z') ?? '') / 1000
+  if (!snapshot || (backup && !((snapshot.time ?? 0) > taken))) return { backup: backup ?? 'DIRECTORY' }
+  return { snapshot: 'latest', ...(!snapshot.has_token && { snapshot_token_file: 'FILE' }) }
+}
 
 /** Quotes a word of a command only if the shell needs that. */
 export const shellWord = (word: string): string => (/^[\w/.,:@+-]+$/.test(word) ? word : joinWords([word]))

@@ -187,3 +187,30 @@ test.each(shellNames)('kube_former_servers needs no kubectl with kubeadm, under 
   await once(server.close(), 'close')
   await run('kube_former_servers', args, { shell })
 })
+
+test.each(shellNames)('kube_lost_nodes names a node whose heartbeats end, under %s', async (shell) => {
+  const lease = (name: string, age: number) => ({
+    apiVersion: 'coordination.k8s.io/v1',
+    kind: 'Lease',
+    metadata: { name, namespace: 'kube-node-lease' },
+    spec: { renewTime: new Date(Date.now() - age).toISOString().replace('Z', '000Z') },
+  })
+  await apply(lease('cut-off', 0), lease('long-dead', 600_000))
+  const lost = async (command: string) =>
+    (await run('kube_lost_nodes', { kubectl: command, timeout: 3 }, { shell })).fields
+  expect([await lost('kubectl'), await lost('false')]).toEqual([{ lost: ['cut-off'] }, { lost: null }])
+})
+
+test.each(shellNames)('k3s_join_token keeps one token for a node, under %s', async (shell) => {
+  const register = (token: unknown) =>
+    run('k3s_join_token', { node: shell, token, kubectl: 'kubectl' }, { shell })
+  const [first, second] = [await register(null), await register(null)].map(({ fields }) =>
+    String(fields.text),
+  )
+  const names = await kubectl('get', 'secrets', '-n', 'kube-system', '-o', 'name')
+  expect([first, second].map((token) => names.includes(`bootstrap-token-${token!.slice(0, 6)}`))).toEqual([
+    false,
+    true,
+  ])
+  expect((await register(`K10abc::${second}`)).change).toBeUndefined()
+})

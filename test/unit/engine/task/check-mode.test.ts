@@ -148,7 +148,7 @@ describe('values that look like code', () => {
     - debug: { msg: <%= hostvars.h1.copied %> }
       when: copied === given
 `,
-      { args: ['-e', JSON.stringify({ given: evil })] },
+      { args: ['-e', `given: !unsafe ${JSON.stringify(evil)}`] },
     )
     expect(ran.messages).toEqual([`h1: ${evil}`, `h1: again ${evil}`, `h1: ${evil}`, `h1: ${evil}`])
     expect(ran.trace[1]).toBe(`said ${evil} h1: ok`)

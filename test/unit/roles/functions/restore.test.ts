@@ -120,6 +120,9 @@ it('reports the remaining manual steps', () => {
     k3s_restore_server: 's1',
   }
   expect(k3sRestoreReport(vars(given))).toEqual(['the cluster is restored to its state at T'])
+  expect(k3sRestoreReport(vars({ ...given, k3s_stale_nodes: ['old'], skips: true }))[1]).toMatch(
+    /remove-node.*old.*skip.unreachable/,
+  )
   const extraVars = { from: 's1', k3s_stale_nodes: ['old'], token: 'y' }
   expect(k3sRestoreReport(vars({ ...given, ...extraVars }))).toEqual([
     'the cluster is restored with the data of s1',

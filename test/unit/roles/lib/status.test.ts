@@ -225,3 +225,17 @@ it('counts the members on separate etcd hosts', () => {
   })
   expect(etcd).toEqual({ members: 3, voting: 2, quorum: 2 })
 })
+
+it('prints the removal of a dead server before the commands that need all servers', () => {
+  const state = status(
+    [view('s1'), view('s2', { look: null })],
+    [node('s1', { Ready: true }), node('s2', { Ready: false })],
+  )
+  const steps = [{ text: 'Join again', command: 'apply', hosts: [] }]
+  const diagnoses = [
+    { cause: 'reinstalled' as const, hosts: ['a1'], summary: '', evidence: [], steps, otherwise: [] },
+  ]
+  expect(
+    linesOf({ ...state, diagnoses }, { distribution: 'k3s', asked: true, database: false }).join('\n'),
+  ).toMatch(/remove-node.*s2.*prune.*Join again/s)
+})

@@ -84,6 +84,7 @@ it('every wait has a variable', () => {
       'roles/k3s_service/tasks/start-early.yaml',
       // These repeat a failed request a few times.
       'roles/k3s_binary/tasks/download.yaml',
+      'roles/k3s_agent/tasks/join-token.yaml',
       'roles/kube_verify/tasks/stage.yaml',
       'roles/firewall/tasks/web-ports.yaml',
       'roles/kube_traefik/tasks/hand-over.yaml',

@@ -47,6 +47,14 @@ describe.each(shellNames)('under %s', (shell) => {
   const checkpoint = (args: object) => run('kube_checkpoint', { dir, part: 'node', ...args })
   const save = (mark: string | null) => checkpoint({ mark, paths: ['a b', 'link', 'files', 'new'].map(at) })
 
+  it('k3s_token_info reads the token of a token-file', async () => {
+    writeFileSync(at('token'), 'K10abc::abcdef.0123456789abcdef\n')
+    const installation = { unit: null, sources: [], settings: { 'token-file': at('token') } }
+    expect(await run('k3s_token_info', { installation })).toMatchObject({
+      text: 'K10abc::abcdef.0123456789abcdef',
+    })
+  })
+
   it('kube_checkpoint restores files, modes, link targets and directories, and deletes new files', async () => {
     writeFileSync(at('a b'), 'old', { mode: 0o600 })
     writeFileSync(at('target'), 'old')

@@ -41,6 +41,8 @@ it.each([
   ['Argo CD', { annotations: { 'argocd.argoproj.io/tracking-id': 'a' } }],
   ['Argo CD', { labels: { 'argocd.argoproj.io/instance': 'a' } }],
   ['Flux', { labels: { 'kustomize.toolkit.fluxcd.io/name': 'a' } }],
+  ['Flux', { labels: { 'resourceset.fluxcd.controlplane.io/name': 'a' } }],
+  ['Flux', { labels: { 'fluxcd.controlplane.io/name': 'a' } }],
   ['Flux', { labels: { 'helm.toolkit.fluxcd.io/name': 'a' } }],
   ['kapp', { labels: { 'kapp.k14s.io/app': 'a' } }],
   ['an ApplySet', { labels: { 'applyset.kubernetes.io/part-of': 'a' } }],

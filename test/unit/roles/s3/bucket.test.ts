@@ -3,8 +3,8 @@ import { k3sBucketSecretName, k3sBucketSettings } from '../../../../roles/k3s_s3
 import { k3sUploadFailure } from '../../../../roles/k3s_s3/functions/uploads.js'
 import { parseListing } from '../../../../roles/k3s_s3/lib/answers.js'
 import { bucketOf, listingUrl } from '../../../../roles/k3s_s3/lib/bucket.js'
-import { signedUrl } from '../../../../roles/k3s_s3/lib/signature.js'
 import { pruningProblems } from '../../../../roles/k3s_s3/lib/pruning.js'
+import { signedUrl } from '../../../../roles/k3s_s3/lib/signature.js'
 
 const keys = { accessKey: 'AKIAIOSFODNN7EXAMPLE', secretKey: 'wJalrXUtnFEMI/K7MDENG/bPxRfiCYEXAMPLEKEY' }
 
@@ -77,11 +77,13 @@ it('takes the settings from the environment, the Secret, the server and snapshot
   })
 })
 
-it('ignores the Secret beside any other setting of S3, as k3s does', () => {
+it('reads the Secret unless the settings name a bucket', () => {
   const server = { 'etcd-s3': true, 'etcd-s3-config-secret': 's3' }
   expect(
-    [server, { ...server, 'etcd-s3-retention': 9 }, {}].map((each) => k3sBucketSecretName(each)),
-  ).toEqual(['s3', null, null])
+    [server, { ...server, 'etcd-s3-retention': 9 }, { ...server, 'etcd-s3-bucket': 'b' }, {}].map((each) =>
+      k3sBucketSecretName(each),
+    ),
+  ).toEqual(['s3', 's3', null, null])
 })
 
 it.each([
@@ -157,5 +159,28 @@ it.each([
     discard_snapshots: false,
     ...given,
   }
-  expect(pruningProblems(cluster).map(({ cause }) => cause)).toEqual(causes.map((cause) => expect.stringMatching(cause)))
+  expect(pruningProblems(cluster).map(({ cause }) => cause)).toEqual(
+    causes.map((cause) => expect.stringMatching(cause)),
+  )
+})
+
+const withKeys = { 'etcd-s3-bucket': 'b', 'etcd-s3-access-key': 'k', 'etcd-s3-secret-key': 's' }
+
+it.each([
+  [{}, { proxy: 'http://secure:3128', noProxy: '.local' }],
+  [{ insecure: true }, { proxy: 'http://plain:3128', noProxy: '.local' }],
+  [{ proxy: 'none' }, { proxy: 'none', noProxy: undefined }],
+])('uses the proxy that k3s uses, with %j', (given, expected) => {
+  const environment = ['HTTPS_PROXY=http://secure:3128', 'http_proxy=http://plain:3128', 'NO_PROXY=.local']
+  expect(bucketOf(k3sBucketSettings(environment, '', withKeys, given))).toMatchObject(expected)
+})
+
+it.each([
+  ['', ''],
+  ['.', ''],
+  ['./shop/', 'shop/'],
+  ['/shop', '/shop/'],
+  ['a//b', 'a/b/'],
+])('reads the folder %j under the keys that k3s writes', (folder, prefix) => {
+  expect(bucketOf(k3sBucketSettings([], '', withKeys, { folder }))?.prefix).toBe(prefix)
 })

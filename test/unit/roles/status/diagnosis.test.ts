@@ -2,7 +2,12 @@ import { describe, expect, it } from 'vitest'
 import { explainFailure } from '../../../../roles/k3s_service/lib/failures.js'
 import { diagnose } from '../../../../roles/kube_status/lib/diagnosis/diagnose.js'
 import { diagnosisLines, plainLine } from '../../../../roles/kube_status/lib/diagnosis/text.js'
-import type { Case, Patient, Step } from '../../../../roles/kube_status/lib/diagnosis/types.js'
+import {
+  backupOption,
+  type Case,
+  type Patient,
+  type Step,
+} from '../../../../roles/kube_status/lib/diagnosis/types.js'
 import type { HostProbe } from '../../../../roles/kube_status/lib/probe.js'
 
 type Fault = Partial<Omit<Patient, 'probe' | 'node'>> & {
@@ -308,4 +313,17 @@ it('reports a node as starting, and blames no firewall, until its start is overd
   const after = (seconds: number) =>
     causes({ s2: { service: 'activating', probe: { startedSecondsAgo: seconds } }, a1: { blocked } })
   expect([after(2), after(60)]).toEqual([['starting'], ['port']])
+})
+
+it.each([
+  [null, undefined, { backup: 'DIRECTORY' }],
+  [null, { time: null, has_token: false }, { snapshot: 'latest', snapshot_token_file: 'FILE' }],
+  ['b/2027-01-01T000000Z', { time: Date.UTC(2027, 0, 2) / 1000, has_token: true }, { snapshot: 'latest' }],
+  [
+    'b/2027-01-03T000000Z',
+    { time: Date.UTC(2027, 0, 2) / 1000, has_token: true },
+    { backup: 'b/2027-01-03T000000Z' },
+  ],
+])('a restore takes the newer of the backup %s and the bucket %j', (backup, snapshot, options) => {
+  expect(backupOption({ backup, snapshot } as Case)).toEqual(options)
 })

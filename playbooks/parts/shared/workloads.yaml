@@ -1,0 +1,39 @@
+# yaml-language-server: $schema=../../.schemas/playbook.schema.json
+- part: Ends a repair with the workloads that are not back.
+  tsplay_version: 0.9.0-dev
+
+- name: Look for workloads that are not back
+  hosts: "<%= ansible_check_mode ? [] : kubeRepairedCluster(kube_nodes, hostvars, vars.kube_restores === true) %>"
+  become: true
+  gather_facts: false
+  ignore_unreachable: true
+  roles: [kube_distribution]
+  tasks:
+    - include_role: { name: kube_survey, tasks_from: api }
+
+    - meta: end_play
+      when: kube_api_host === null
+
+    - name: List the pods
+      inspect:
+        script: '"$@" || echo {}'
+        argv: "<%= [...hostvars[kube_api_host].kube_kubectl_argv, 'get', 'nodes,pods', '--all-namespaces', '-o', 'json', `--request-timeout=${10 * cluster_timeout_factor}s`] %>"
+      delegate_to: <%= kube_api_host %>
+      run_once: true
+      register: kube_workloads
+
+    - include_role: { name: kube_volumes, tasks_from: awaited }
+      vars: { kube_volumes_host: <%= kube_api_host %>, kube_awaited_claims: <%= kubeAwaitedClaims(kube_workloads.stdout) %> }
+      when: kubeAwaitedClaims(kube_workloads.stdout).length > 0
+
+    - name: Show the workloads that are not back
+      set_summary:
+        title: Not running yet
+        lines: >-
+          <%= [
+            ...kubeMissingPods(kube_workloads.stdout),
+            ...kubeLostClaims(ansible_play_hosts, hostvars, kubeAwaitedClaims(kube_workloads.stdout), vars.kube_awaited_volumes),
+            `To check again, run ${tsplayCommand('status')}`
+          ] %>
+      run_once: true
+      when: kubeMissingPods(kube_workloads.stdout).length > 0

@@ -1,0 +1,94 @@
+import { pure } from 'tsplay'
+import type { Variables } from 'tsplay/roles/kube_cluster/interface.js'
+import type { Hosts, HostVars, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Results } from 'tsplay/roles/kube_plan/interface.js'
+import type { Results as VolumeResults } from 'tsplay/roles/kube_volumes/interface.js'
+import type { Volume } from 'tsplay/roles/kube_volumes/lib/volumes.js'
+import { itemsOf, podsNotRunning, podText } from '../lib/items.js'
+
+/** A claim, and a Pending pod that uses it. */
+interface Wait {
+  readonly claim: string
+  readonly pod: string
+}
+
+type Found = VolumeResults['kube_awaited_volumes']
+
+/** Lists the claims of Pending pods. */
+export const kubeAwaitedClaims = pure((said: Text): Wait[] =>
+  (itemsOf(said) ?? [])
+    .filter(({ status }) => status?.phase === 'Pending')
+    .flatMap(({ metadata: { namespace, name: pod }, spec }) =>
+      (spec?.volumes ?? []).flatMap(({ persistentVolumeClaim: used }) =>
+        used ? { claim: `${namespace}/${used.claimName}`, pod } : [],
+      ),
+    ),
+)
+
+const awaitedVolumes = (waits: readonly Wait[], found: Found | undefined): Volume[] =>
+  (found?.volumes ?? []).filter(
+    ({ kind, claim, released, nodes }) =>
+      kind === 'node' && !released && nodes.length > 0 && waits.some((wait) => wait.claim === claim),
+  )
+
+/** Returns the directories that Pending pods need on a node. */
+export const kubeAwaitedDirectories = pure((node: string, waits: readonly Wait[], found?: Found): string[] =>
+  awaitedVolumes(waits, found).flatMap(({ nodes, path }) => (nodes.join() === node && path) || []),
+)
+
+/** Names the claims whose node has left, or lacks their directory, as after a reinstallation. */
+export const kubeLostClaims = pure(
+  (
+    hosts: Hosts,
+    hostvars: HostVars<
+      Pick<Variables, 'kube_node_name'> & Partial<Pick<VolumeResults, 'kube_missing_directories'>>
+    >,
+    waits: readonly Wait[],
+    found?: Found,
+  ): string[] =>
+    awaitedVolumes(waits, found).flatMap(({ claim, nodes, path }) => {
+      const hasLeft = !nodes.some((node) => found!.nodes!.includes(node))
+      const isMissing = hosts.some(
+        (host) =>
+          hostvars[host]!.kube_missing_directories?.stdout_lines?.includes(path!) &&
+          hostvars[host]!.kube_node_name === nodes.join(),
+      )
+      if (!hasLeft && !isMissing) return []
+      const [namespace, name] = claim!.split('/')
+      const pods = waits.flatMap((wait) => (wait.claim === claim ? `pod/${wait.pod}` : []))
+      const cause = hasLeft
+        ? `is on ${nodes.join(' and ')}, which left the cluster`
+        : `has no directory ${path} on ${nodes.join()}`
+      return (
+        `the volume of the PVC ${claim} ${cause}. If its data cannot come back, ` +
+        `run kubectl -n ${namespace} delete pvc/${name} ${pods.join(' ')}, and create the PVC again`
+      )
+    }),
+)
+
+const maxPods = 10
+
+/** Returns the lines about the pods that do not run after a repair. */
+export const kubeMissingPods = pure((said: Text): string[] => {
+  const pods = podsNotRunning(itemsOf(said) ?? []).map(podText)
+  return [...pods.slice(0, maxPods), ...(pods.length > maxPods ? [`and ${pods.length - maxPods} more`] : [])]
+})
+
+/** Returns the hosts that remain after a restore, or after a dead or reinstalled node was removed. Other runs get none. */
+export const kubeRepairedCluster = pure(
+  (
+    hosts: Hosts,
+    hostvars: HostVars<Partial<Pick<Results, 'kube_plan' | 'kube_earlier_plans'>>>,
+    restores: boolean,
+  ): Hosts => {
+    const planner = hostvars[hosts.find((host) => hostvars[host]!.kube_plan?.batches) ?? '']
+    const turns = [...(planner?.kube_earlier_plans ?? []), planner?.kube_plan]
+      .flatMap((plan) => plan?.batches ?? [])
+      .flatMap((batch) => batch.turns)
+    const isRepair = turns.some(
+      ({ action, drain, replaces }) => replaces?.length || (action === 'leave' && !drain),
+    )
+    const left = turns.flatMap(({ action, host }) => (action === 'leave' ? host : []))
+    return restores || isRepair ? hosts.filter((host) => !left.includes(host)) : []
+  },
+)
