@@ -38,7 +38,6 @@ k3s_cluster:
 
     # Any k3s option, in the format of its config.yaml. These override the settings that tsplay generates.
     server_config_yaml: |
-      secrets-encryption: true
       etcd-snapshot-retention: 10
     agent_config_yaml: |
       kubelet-arg:

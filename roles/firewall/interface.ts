@@ -6,6 +6,8 @@ export interface Params {
   firewall_unknown_peers?: Hosts
   firewall_gone?: readonly string[]
   firewall_restricts?: boolean
+  /** Whether the run may close further ports of an installed node. A removal or a restore must not fail for that. Default: true. */
+  firewall_closes_more?: boolean
 }
 
 export interface Inputs {

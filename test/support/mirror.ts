@@ -4,8 +4,8 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 
-/** Serves a directory on loopback. `served` lists the paths of GET requests; the paths in `damaged` get other content. */
-export async function startMirror(dir: string) {
+/** Serves a directory on loopback, or on the bridge of a lab. `served` lists the paths of GET requests; the paths in `damaged` get other content. */
+export async function startMirror(dir: string, address = '127.0.0.1') {
   const [served, damaged] = [[] as string[], new Set<string>()]
   const server = createServer(({ url = '', method }, response) => {
     const path = join('/', decodeURIComponent(url.split('?')[0]!)).slice(1)
@@ -15,7 +15,7 @@ export async function startMirror(dir: string) {
     else if (existsSync(join(dir, path))) createReadStream(join(dir, path)).pipe(response)
     else response.writeHead(404).end()
   })
-  await once(server.listen(0, '127.0.0.1'), 'listening')
-  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
+  await once(server.listen(0, address), 'listening')
+  const url = `http://${address}:${(server.address() as AddressInfo).port}`
   return { url, served, damaged, close: () => server.close().closeAllConnections() }
 }

@@ -21,11 +21,7 @@
     remedies:
       - Remove it for this host, or set a list to [any], and restrict the ports in another firewall
     quiet: true
-  when: firewall_required.length > 0
-
-- name: Record what the run closes
-  set_fact: { firewall_closes: "<%= kube_installed.role === null ? [] : firewall_subjects.filter(subject => !firewall_had.includes(subject)) %>" }
-  when: firewall_subjects.length > 0
+  when: firewall_required.length > 0 && (firewall_closes_more || kube_installed.role === null)
 
 - include_tasks: table.yaml
   when: firewall_subjects.length > 0

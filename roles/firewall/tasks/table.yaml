@@ -1,8 +1,3 @@
-- name: Show the ports that close
-  kube_plan_extras: { code: firewall, warnings: <%= firewall_closings %>, risks: <%= firewall_closings %> }
-  run_once: true
-  when: firewall_closings.length > 0
-
 - import_tasks: access.yaml
 
 - import_tasks: balancer.yaml
@@ -15,19 +10,13 @@
   run_once: true
   when: vars.firewall_awaits_ingress === true && !kubeIngressPorts(vars.firewall_services)?.length
 
-- name: Read the clients of the API
-  inspect: { src: clients.sh }
-  when: firewall_closes.includes('api') && !toBool(vars.firewall_cut_clients ?? false)
-  register: firewall_clients
-
 - name: Plan the table that restricts sources
-  kube_restriction_plan:
+  kube_restriction_plan: &table
     cluster: <%= firewall_cluster %>
     subjects: <%= firewall_subjects %>
     nodes: <%= firewall_node_sources %>
     ssh_ports: <%= firewall_ssh.ports %>
     ports: <%= kubeIngressPorts(vars.firewall_services) %>
-    connections: <%= firewall_clients.stdout_lines ?? [] %>
     file: <%= firewall_table_now.stdout %>
   register: firewall_table
 
@@ -43,8 +32,27 @@
   when: firewall_required.length === 0 && !(ansible_check_mode && firewall_package.changed)
   register: firewall_loadable
 
+- name: Record what the run closes
+  set_fact: { firewall_closes: "<%= kube_installed.role === null || !firewall_can_load ? [] : firewall_subjects.filter(subject => !firewall_had.includes(subject)) %>" }
+
+- name: Show the ports that close
+  kube_plan_extras: { code: firewall, warnings: <%= firewall_closings %>, risks: <%= firewall_closings %> }
+  run_once: true
+  when: firewall_closings.length > 0
+
+- name: Read the clients of the API
+  inspect: { src: clients.sh }
+  when: firewall_closes.includes('api') && !toBool(vars.firewall_cut_clients ?? false)
+  register: firewall_clients
+
+- name: Check that no client is cut off
+  kube_restriction_plan:
+    <<: *table
+    connections: <%= firewall_clients.stdout_lines %>
+  when: firewall_clients.stdout_lines !== undefined
+
 - include_tasks: api-trial.yaml
-  when: firewall_can_load && firewall_closes.includes('api') && kube_api_host !== null && !ansible_check_mode
+  when: firewall_closes.includes('api') && kube_api_host !== null && !ansible_check_mode
 
 - when: firewall_can_load
   block:

@@ -11,7 +11,7 @@
       when: facts.api_vip
 
     - import_role: { name: firewall }
-      vars: { firewall_seen: <%= Object.keys(kube_state.hosts) %> }
+      vars: { firewall_seen: <%= Object.keys(kube_state.hosts) %>, firewall_closes_more: false }
 
 - name: Take these hosts out of the run
   kube_forget_hosts: { hosts: <%= kube_former_names %> }

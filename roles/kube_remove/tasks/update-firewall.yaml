@@ -4,6 +4,7 @@
 
 - import_role: { name: firewall }
   vars:
+    firewall_closes_more: false
     firewall_nodes: <%= kube_node_hosts %>
     firewall_gone: >-
       <%= kube_removed_nodes.flatMap(node => [...node.addresses, ...(node.host === null ? [] : [hostvars[node.host].ansible_host ?? node.host])]) %>

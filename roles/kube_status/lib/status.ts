@@ -38,9 +38,15 @@ export interface HostView {
 /** Returns when the first non-CA certificate expires, or null if there is none. */
 function firstExpiry(text: string): number | null {
   const pems = text.match(/-----BEGIN CERTIFICATE-----[\s\S]*?-----END CERTIFICATE-----/g) ?? []
-  const expiryTimes = pems
-    .map((pem) => new X509Certificate(pem))
-    .flatMap(({ ca, validTo }) => (ca ? [] : Date.parse(validTo)))
+  const expiryTimes = pems.flatMap((pem) => {
+    try {
+      const { ca, validTo } = new X509Certificate(pem)
+      return ca ? [] : Date.parse(validTo)
+    } catch {
+      // A damaged file must not hide the status. The log of its component names it.
+      return []
+    }
+  })
   return expiryTimes.length === 0 ? null : Math.min(...expiryTimes)
 }
 

@@ -1,6 +1,6 @@
 - name: Admit the new servers
   import_role: { name: firewall }
-  vars: { firewall_seen: <%= Object.keys(kube_state.hosts) %> }
+  vars: { firewall_seen: <%= Object.keys(kube_state.hosts) %>, firewall_closes_more: false }
   when: kubeadm_is_rebuilt
 
 - include_role: { name: kubeadm_node, tasks_from: bootstrap }

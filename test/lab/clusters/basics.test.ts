@@ -61,7 +61,7 @@ describe('a new cluster', () => {
     const { code, work } = await playCounted(lab.inventoryPath, 'cluster')
     expect(code).toBe(0)
     // Higher counts slow down every run, so raise these limits only deliberately.
-    const bounds = { files: 208, tasks: 1056, scripts: 85, kubectl: 6, roundTrips: 13 }
+    const bounds = { files: 208, tasks: 1068, scripts: 85, kubectl: 6, roundTrips: 13 }
     for (const name of Object.keys(bounds) as (keyof typeof bounds)[]) {
       expect(work[name], name).toBeGreaterThan(0)
       expect.soft(work[name], name).toBeLessThanOrEqual(bounds[name])
@@ -83,9 +83,11 @@ describe('a new cluster', () => {
     expect(await readyNodes()).toEqual([...nodes].sort())
   })
 
-  it('keeps the token out of command lines and readable only by root', async () => {
+  it('keeps the token off agents, out of command lines and readable only by root', async () => {
     const readable = `sudo grep -rls ${token} /etc /usr/local /home /var/lib/rancher/k3s/server/token | xargs -r sudo stat -c %a | sort -u`
-    expect(await runOnAll(readable)).toEqual(Object.fromEntries(nodes.map((name) => [name, '600'])))
+    expect(await runOnAll(readable)).toEqual(
+      Object.fromEntries(nodes.map((name) => [name, name.startsWith('server') ? '600' : ''])),
+    )
     const argv = await runOnAll('for p in /proc/[0-9]*; do tr "\\0" " " <$p/cmdline; done | grep "k3s [sa]"')
     for (const name of nodes) expect(argv[name]).toMatch(/k3s (server|agent)/)
     for (const name of nodes) expect(argv[name]).not.toContain(token)

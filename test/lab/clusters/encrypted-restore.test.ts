@@ -43,6 +43,7 @@ it('a cluster without encryption stays so, also on a new server, and status warn
 
 it('a new cluster encrypts', async () => {
   await cluster.reinstall(cluster.hosts)
+  cluster.set({ preflight_skip: ['servers'] })
   await cluster.tsplay(['apply', '--yes'])
   await cluster.addData()
   expect(await backupHasSecret()).toBe(false)

@@ -1,10 +1,10 @@
 import { execFileSync } from 'node:child_process'
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { startMirror } from '../../support/mirror.js'
 import { k3sHosts } from '../k3s/hosts.js'
-import { openLab } from '../lab.js'
+import { openLab, stateOf } from '../lab.js'
 import { ourLabDir } from '../ours.js'
 import { failures, play, readInventory, root, writeInventory } from '../roles/play.js'
 
@@ -53,8 +53,8 @@ afterAll(async () => {
 })
 
 it.each([
-  ['has snapshots', 'lost', /1 snapshot of another cluster.*restore.*discard-snapshots/s],
-  ['cannot be listed', 'missing', /would prune any snapshots.*discard-snapshots/s],
+  ['has snapshots', 'lost', /1 snapshot of another cluster.*restore.*discard_snapshots/s],
+  ['cannot be listed', 'missing', /would prune any snapshots.*discard_snapshots/s],
 ])('no cluster is created if its folder in S3 %s', async (_, bucket, message) => {
   const object = '<Contents><Key>etcd-snapshot-old-1790000000</Key></Contents>'
   writeFileSync(`${project}/lost`, `<ListBucketResult>${object}</ListBucketResult>`)
@@ -120,7 +120,9 @@ it('a run that skips a chart changes the nodes, and then fails', async () => {
     `${project}/index.yaml`,
     'apiVersion: v1\nentries: { web: [{ version: 1.0.0, urls: [web.tgz] }] }\n',
   )
-  const cluster_charts = [{ name: 'web', repo: mirror.url, version: '9.9.9' }]
+  const repository = await startMirror(project, `${stateOf(lab.dir).subnet}.1`)
+  onTestFinished(repository.close)
+  const cluster_charts = [{ name: 'web', repo: repository.url, version: '9.9.9' }]
   const result = await run('apply --yes', {
     cluster_charts,
     agent_config_yaml: { 'kubelet-arg': ['max-pods=99'] },

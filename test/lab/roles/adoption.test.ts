@@ -98,7 +98,6 @@ it('cluster.yaml refuses a minimal inventory, and prints the missing lines', asy
       'To keep them, add to the inventory, for the host or its group:',
       '  server_config_yaml:',
       '    data-dir: /srv/k3s',
-      '    secrets-encryption: true',
       '    disable:',
       '      - traefik',
       '      - servicelb',

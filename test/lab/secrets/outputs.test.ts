@@ -62,6 +62,7 @@ it('shows no secret in the plan of a new kubeadm cluster', async () => {
   const vars = {
     ...kubeadmSecrets(1, address),
     ...{ distribution: 'kubeadm', kubeadm_version: 'v1.34.3', kubeadm_pod_network: 'bridge' },
+    ...{ k3s_version: undefined, server_config_yaml: undefined, agent_config_yaml: undefined },
     airgap_dir: join(lab.dir, 'placeholders'),
     kubeadm_kubelet_args: { 'api-key': 'PLANT1kubelet' },
     kubeadm_mirror: `https://PLANT1mirror@${address}`,

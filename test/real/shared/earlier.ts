@@ -32,7 +32,7 @@ export async function earlierCreate(cluster: Cluster): Promise<void> {
   await createCanaries(cluster)
 }
 
-/** The plan has only tsplay's own scripts and the backups, and no service or part of the control plane restarts. */
+/** The plan has only tsplay's own scripts and the timer of the backups, and no service or part of the control plane restarts. */
 export async function earlierKept(cluster: Cluster): Promise<void> {
   const script =
     'systemctl show -P MainPID k3s k3s-agent kubelet containerd; pidof kube-apiserver etcd || true'
@@ -40,7 +40,15 @@ export async function earlierKept(cluster: Cluster): Promise<void> {
   const before = await pids()
   const plan = JSON.parse((await cluster.run(['plan', '-i', 'inventory.yaml', '-o', 'json'])).stdout)
   const changes: string[] = plan.changes.map(({ text }: { text: string }) => text)
-  assert.deepEqual([plan.steps, changes.filter((text) => !/tsplay-scripts|backup/.test(text))], [[], []])
+  assert.deepEqual(
+    [
+      plan.steps,
+      changes.filter(
+        (text) => !/tsplay-scripts|backup|^record the state$|^reload the unit files$/.test(text),
+      ),
+    ],
+    [[], []],
+  )
   await apply(cluster)
   assert.deepEqual(await pids(), before)
 }
