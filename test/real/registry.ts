@@ -93,7 +93,7 @@ export const registry = {
     'k3s',
     'earlier',
   )(
-    'three servers of the last release: its snapshot in S3 on empty servers, and an interrupted change of the token, each with two restarts',
+    'three servers of the last release: a new and a removed agent, its snapshot in S3 on empty servers, and an interrupted change of the token, each with two restarts',
   ),
   'k3s-objects': k3s(
     'manifests and charts: records of earlier releases, moves, failing and slow charts, HelmChartConfigs, private charts, random edits, a saved plan; a hand-over to an imitated Flux',

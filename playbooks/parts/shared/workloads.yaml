@@ -29,11 +29,7 @@
     - name: Show the workloads that are not back
       set_summary:
         title: Not running yet
-        lines: >-
-          <%= [
-            ...kubeMissingPods(kube_workloads.stdout),
-            ...kubeLostClaims(ansible_play_hosts, hostvars, kubeAwaitedClaims(kube_workloads.stdout), vars.kube_awaited_volumes),
-            `To check again, run ${tsplayCommand('status')}`
-          ] %>
+        lines: "<%= [...kubeMissingPods(kube_workloads.stdout), ...kube_lost_claims, `To check again, run ${tsplayCommand('status')}`] %>"
+      vars: { kube_lost_claims: "<%= kubeLostClaims(ansible_play_hosts, hostvars, kubeAwaitedClaims(kube_workloads.stdout), vars.kube_awaited_volumes) %>" }
       run_once: true
       when: kubeMissingPods(kube_workloads.stdout).length > 0

@@ -75,14 +75,12 @@ firewall_keeps_overlay_open: <%= kubeKeepsOverlayOpen(firewall_seen, hostvars) %
 firewall_closes_overlay: >-
   <%= (firewall_close_overlay ?? (firewall_had.includes('overlay') || (firewall_is_exposed && kube_installed.role === null && !firewall_keeps_overlay_open))) && firewall_has_overlay %>
 firewall_closes_more: true
-firewall_subjects: >-
-  <%= kubeWithOverlay(firewall_listed, firewall_closes_overlay)
-    .filter(subject => facts.init === 'systemd' && (firewall_closes_more || kube_installed.role === null || firewall_had.includes(subject))) %>
+firewall_wanted: "<%= facts.init === 'systemd' ? kubeWithOverlay(firewall_listed, firewall_closes_overlay) : [] %>"
+firewall_subjects: <%= firewall_wanted.filter(subject => firewall_closes_more || kube_installed.role === null || firewall_had.includes(subject)) %>
 # On a host that cannot have the table, an active firewall enforces the list of the API.
 firewall_guards_api: <%= firewall_kinds.length > 0 && (facts.init !== 'systemd' || facts.firewall.nftables === 'absent') %>
-firewall_expected: >-
-  <%= kubeWithOverlay(firewall_listed, (firewall_close_overlay ?? firewall_is_exposed) && firewall_has_overlay)
-    .filter(subject => subject !== 'api' || !firewall_guards_api) %>
+firewall_needs_table: <%= firewall_listed.filter(subject => subject !== 'api' || !firewall_guards_api) %>
+firewall_expected: <%= kubeWithOverlay(firewall_needs_table, (firewall_close_overlay ?? firewall_is_exposed) && firewall_has_overlay) %>
 firewall_closings: <%= kubeClosings(ansible_play_hosts, hostvars) %>
 firewall_required: <%= kubeRequiringSettings(firewall_listed, firewall_kinds.length > 0, firewall_close_overlay === true && firewall_has_overlay) %>
 firewall_can_load: <%= vars.firewall_loadable?.stdout !== '' %>

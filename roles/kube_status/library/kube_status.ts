@@ -100,11 +100,12 @@ export const kubeStatusModule = defineControl({
     >,
     backup: text.nullable().default(null).describe('The newest backup of this cluster.'),
     snapshot: z
-      .strictObject({ time: z.number().nullable(), has_token: bool })
+      .strictObject({
+        time: z.number().nullable().describe('The time of the newest snapshot, in seconds since 1970.'),
+        has_token: bool.describe('Whether the inventory has the token.'),
+      })
       .optional()
-      .describe(
-        'Set if the servers upload to S3: the time of the newest snapshot, and whether the inventory has the token.',
-      ),
+      .describe('Set if the servers upload to S3.'),
     endpoint: text
       .nullable()
       .default(null)

@@ -107,7 +107,7 @@ describe('untrusted values in a run', () => {
   handlers: [{ name: "<%= given[0] %>", debug: { msg: called } }]
 `
     const ran = await play(playbook, {
-      args: ['--diff', '-e', `given: !unsafe ${JSON.stringify(evil)}`],
+      args: ['--diff', '-e', `given: [${evil.map((text) => `!unsafe ${JSON.stringify(text)}`)}]`],
       answers: [evil[0]!],
       files: {
         'group_vars/web.yaml': 'from_inventory: "{{ given[0] }}"\n',

@@ -23,7 +23,7 @@ export async function shareToken(cluster: Cluster): Promise<void> {
 }
 
 /** Returns the status with which the first server answers a join token. */
-export async function answerTo(cluster: Cluster, token: string, path: string): Promise<number> {
+async function answerTo(cluster: Cluster, token: string, path: string): Promise<number> {
   const ca = await cluster.sh(cluster.servers[0]!, 'cat /var/lib/rancher/k3s/server/tls/server-ca.crt')
   const url = `https://${cluster.addressOf(cluster.servers[0]!)}:6443${path}`
   return new Promise((resolve, reject) =>

@@ -122,12 +122,24 @@ export async function move(cluster: Cluster): Promise<void> {
   await restore(cluster)
 }
 
-/** The backup of the last release has no encryption, so empty servers must not turn it on. */
 export async function earlierOnEmptyServers(cluster: Cluster): Promise<void> {
   const backup = latestBackup(cluster)
   await Promise.all(cluster.servers.map((host) => cluster.lab.fresh(host)))
   await cluster.play('restore', `backup=${backup}`, cluster.confirmation)
-  for (const _round of [1, 2]) await cluster.play('reboot', '--limit=server')
+}
+
+/** The backup of the last release has no encryption, so empty servers must not have turned it on. */
+export async function plainAfterRestarts(cluster: Cluster): Promise<void> {
+  for (const _round of [1, 2]) {
+    await cluster.onAll('pkill -9 -x kube-apiserver', cluster.servers)
+    for (const server of cluster.servers)
+      await eventually(() =>
+        cluster.kubectl(
+          'get secret canary --server=https://127.0.0.1:6443 --tls-server-name=kubernetes',
+          server,
+        ),
+      )
+  }
   await cluster.play('backup')
   assert.ok(readFileSync(join(latestBackup(cluster), 'snapshot')).includes(secret))
 }

@@ -171,7 +171,7 @@ export const kubeadmScenarios = {
   }),
   'kubeadm-earlier': scenarioOf({
     servers: 3,
-    steps: earlierSteps.join(' ').replace('earlierBackup', '$& earlierOnEmptyServers'),
+    steps: earlierSteps.join(' ').replace('earlierBackup', '$& earlierOnEmptyServers plainAfterRestarts'),
   }),
   'kubeadm-effects': effectsScenario,
   'kubeadm-plans': plansScenario,

@@ -100,6 +100,14 @@ export const earlierSecretSteps: Record<string, (site: Site) => Promise<void>> =
     writeFileSync(join(cluster.dir, 'token'), await serverToken(cluster))
   },
 
+  async join({ cluster }) {
+    await cluster.reinstall(['agent-2'])
+    cluster.setAgents([keeper, 'agent-2'])
+    await cluster.tsplay(['apply', '--yes'])
+    await expectOwnTokens(cluster, ['agent-2'])
+    await removedAgent(cluster)
+  },
+
   async fromBucket({ cluster }) {
     await cluster.reinstall(servers)
     await cluster.tsplay(['restore', '--snapshot', 'latest', '--snapshot-token-file', 'token'])

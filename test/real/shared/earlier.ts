@@ -83,8 +83,10 @@ export async function earlierShrink(cluster: Cluster): Promise<void> {
   setHosts(cluster, servers, ['agent-2'])
 }
 
+/** The servers after `earlierServer`. */
+const next = ['server-1', 'server-2', 'agent-1']
+
 export async function earlierServer(cluster: Cluster): Promise<void> {
-  const next = ['server-1', 'server-2', 'agent-1']
   setHosts(cluster, next, ['agent-2'])
   await tsplayApply(cluster, '--yes', '--prune')
   await expectNodes(cluster, ...next, 'agent-2')
@@ -94,7 +96,7 @@ export async function earlierServer(cluster: Cluster): Promise<void> {
 }
 
 export async function earlierAgent(cluster: Cluster): Promise<void> {
-  setHosts(cluster, cluster.servers, ['agent-2', 'server-3'])
+  setHosts(cluster, next, ['agent-2', 'server-3'])
   await apply(cluster)
-  await expectNodes(cluster, ...cluster.servers, 'agent-2', 'server-3')
+  await expectNodes(cluster, ...next, 'agent-2', 'server-3')
 }

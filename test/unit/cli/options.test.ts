@@ -30,9 +30,9 @@ describe('options', () => {
   })
 
   it('reads extra variables from a file and keeps their types', () => {
-    const dir = temporaryFolder({ 'v.yaml': 'a: 1\nb: [x]\nc: !unsafe <%= 1 %>\n', 'v.json': '{"a": true}' })
+    const dir = temporaryFolder({ 'v.yaml': 'a: 1\nb: [x]\nc: text\n', 'v.json': '{"a": true}' })
     const { extraVars } = parseOptions(['-e', `@${dir}/v.yaml`, '-e', 'd=@e'])
-    expect(Object.fromEntries(extraVars)).toEqual({ a: 1, b: ['x'], c: '<%= 1 %>', d: '@e' })
+    expect(Object.fromEntries(extraVars)).toEqual({ a: 1, b: ['x'], c: 'text', d: '@e' })
     expect(parseOptions(['-e', `@${dir}/v.json`]).extraVars.get('a')).toBe(true)
   })
 

@@ -40,8 +40,8 @@ for (const name of [
   'registries_config_yaml',
 ])
   k3sNames.delete(name)
-// An option of restore.yaml, which the diagnosis only prints.
-k3sNames.delete('delete_stale')
+// Options of restore.yaml, which the diagnosis only prints.
+for (const name of ['delete_stale', 'snapshot_token_file']) k3sNames.delete(name)
 
 it.each(sharedRoles)('%s depends only on kube_distribution', (role) => {
   expect(parse(read(`${role}/meta/main.yaml`)).dependencies).toEqual(['kube_distribution'])

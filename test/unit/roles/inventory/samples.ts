@@ -63,7 +63,7 @@ export const samples: Readonly<Record<string, Sample>> = {
   distribution: { ...spec, values: ['k3s', 'kubeadm'] },
   drain: reboot,
   extra_agent_args: { host: 'a1' },
-  firewall_close_overlay: { firewall_listed: [] },
+  firewall_close_overlay: { firewall_listed: [], firewall_is_public: false },
   firewall_enable: noFirewall,
   firewall_kind: { ...noFirewall, firewall_enable: true },
   k3s_etcdctl_mirror: { k3s_etcdctl_version: 'v3.5.21' },

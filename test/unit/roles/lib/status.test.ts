@@ -95,7 +95,7 @@ it('reports unhealthy nodes, etcd members and pods', () => {
   const pod = (phase: string, ready: boolean): ClusterItem => ({
     kind: 'Pod',
     metadata: { namespace: 'n', name: phase },
-    ...(phase === 'Pending' && { spec: { nodeName: 'a1' } }),
+    ...(phase === 'Pending' && { spec: { nodeName: 'old' } }),
     status: { phase, containerStatuses: [{ ready }] },
   })
   const items = [
@@ -125,7 +125,7 @@ it('reports unhealthy nodes, etcd members and pods', () => {
     '  s1: cordoned',
     '  node old is not in the inventory',
     '  pod n/Running: not ready',
-    '  pod n/Pending: Pending on a1',
+    '  pod n/Pending: Pending on old',
   ])
 })
 

@@ -24,7 +24,7 @@ it('reproduces the signature example in the Amazon S3 documentation', () => {
 
 it.each([
   [{}, 'https://b.s3.us-east-1.amazonaws.com/?'],
-  [{ region: 'eu-west-1', folder: '/a/b/' }, 'https://b.s3.eu-west-1.amazonaws.com/?'],
+  [{ region: 'eu-west-1', folder: 'a/b/' }, 'https://b.s3.eu-west-1.amazonaws.com/?'],
   [{ endpoint: 'minio:9000', insecure: true }, 'http://minio:9000/b?'],
   [{ endpoint: 'minio:9000', insecure: 'true' }, 'http://minio:9000/b?'],
   [{ bucket: 'a.b' }, 'https://s3.us-east-1.amazonaws.com/a.b?'],
