@@ -68,9 +68,9 @@ dpkg-query -W | tr '\t' '|'
 sysctl net.ipv4 2>/dev/null | sed 's/ = /|/'
 ufw show added | sed -n 's/^ufw allow from \([^ ]* to any port [^ ]*\) .*/\1|/p'`
 
-/** The records of tsplay, and the files that ufw, dpkg and k3s generate from a named change. */
+/** The records of tsplay, and the files that ufw, dpkg, systemd and k3s generate from a named change. */
 const derived =
-  /\/\.tsplay|ConfigMap kube-system\/tsplay-|^\/etc\/(ufw\/user6?\.rules|alternatives\/)|agent\/etc\/containerd\/(config\.toml|certs\.d\/.*)$/
+  /\/\.tsplay|ConfigMap kube-system\/tsplay-|^\/etc\/(ufw\/user6?\.rules|alternatives\/|systemd\/system\/[\w.-]+\.wants\/)|agent\/etc\/containerd\/(config\.toml|certs\.d\/.*)$/
 
 /** Returns `NAME|VALUE|PLACE` for all that the hosts and the API have. */
 async function snapshot(): Promise<Set<string>> {
@@ -107,6 +107,8 @@ beforeAll(async () => {
   await resetHosts()
   Object.assign(vars, { firewall_enable: true, user_kubectl: false })
   await apply('--yes')
+  // The plan names a package, but not its dependencies and files.
+  await lab.install('server-1', 'nftables')
 })
 afterAll(resetHosts)
 
