@@ -36,7 +36,10 @@ it('enables encryption on a cluster that was created without it', async () => {
   expect(failures(await run(encrypted, 'cluster'))).toContain('secrets-encryption.yaml -e enable=true')
   expect(failures(await run(encrypted, ...enable))).toBe('')
   for (const server of servers) {
-    expect((await k3s.sh(server, 'k3s secrets-encrypt status')).text).toMatch(/Enabled.*All hashes match/s)
+    // k3s has no status for a moment after its start.
+    await expect
+      .poll(async () => (await k3s.sh(server, 'k3s secrets-encrypt status')).text)
+      .toMatch(/Enabled.*All hashes match/s)
     expect(await k3s.kubectl(server, 'get secret old -o jsonpath={.data.a}')).toContain(btoa('kept'))
   }
   const again = await run(encrypted, 'cluster')
