@@ -4,7 +4,7 @@ import type { Hosts, HostVars, Text } from 'tsplay/roles/kube_cluster/lib/types.
 import type { Results } from 'tsplay/roles/kube_plan/interface.js'
 import type { Results as VolumeResults } from 'tsplay/roles/kube_volumes/interface.js'
 import type { Volume } from 'tsplay/roles/kube_volumes/lib/volumes.js'
-import { itemsOf, podsNotRunning, podText } from '../lib/items.js'
+import { type ClusterItem, itemsOf, podsNotRunning, podText } from '../lib/items.js'
 
 /** A claim, and a Pending pod that uses it. */
 interface Wait {
@@ -14,10 +14,17 @@ interface Wait {
 
 type Found = VolumeResults['kube_awaited_volumes']
 
-/** Lists the claims of Pending pods. */
+/** A pod that ran on a former installation of its node keeps the phase Running. */
+const awaitsStart = ({ status }: ClusterItem): boolean =>
+  status?.phase === 'Pending' ||
+  (status?.containerStatuses ?? []).some(({ state }) =>
+    /^(ContainerCreating|PodInitializing)$/.test(state?.waiting?.reason ?? ''),
+  )
+
+/** Lists the claims of the pods that have not started. */
 export const kubeAwaitedClaims = pure((said: Text): Wait[] =>
   (itemsOf(said) ?? [])
-    .filter(({ status }) => status?.phase === 'Pending')
+    .filter(awaitsStart)
     .flatMap(({ metadata: { namespace, name: pod }, spec }) =>
       (spec?.volumes ?? []).flatMap(({ persistentVolumeClaim: used }) =>
         used ? { claim: `${namespace}/${used.claimName}`, pod } : [],

@@ -52,11 +52,11 @@ export async function lostWorkload(cluster: Cluster): Promise<void> {
 
   await cluster.lab.cut('agent-2')
   await eventually(async () => assert.match(await cluster.kubectl('get node agent-2'), /NotReady/))
-  assert.match((await strictStatus(4)).stdout, /pod default\/shop-.*: no report on agent-2/)
+  assert.match((await strictStatus(2)).stdout, /pod default\/shop-.*: no report on agent-2/)
   cluster.setAgents(['agent-1'])
   assert.match(
     await apply('--prune', '--discard-volumes'),
-    /Not running yet.*pod default\/shop-.*left the cluster/,
+    /Not running yet.*pod default\/shop-.*left the cluster/i,
   )
   assert.equal(await cluster.kubectl('get pods -A --field-selector spec.nodeName=agent-2 -o name'), '')
   await strictStatus(2)

@@ -39,6 +39,14 @@ describe('the volume of a Pending pod', () => {
     return kubeLostClaims(['host'], { host } as never, waits, { volumes, nodes })
   }
 
+  it('includes that of a pod that ran before its node was reinstalled', () => {
+    const status = {
+      phase: 'Running',
+      containerStatuses: [{ state: { waiting: { reason: 'ContainerCreating' } } }],
+    }
+    expect(kubeAwaitedClaims(JSON.stringify({ items: [{ ...pod('a1'), status }] }))).toEqual(waits)
+  })
+
   it('is looked for on its node', () => {
     expect(['a1', 'a2'].map((name) => kubeAwaitedDirectories(name, waits, { volumes }))).toEqual([
       ['/srv/orders'],
