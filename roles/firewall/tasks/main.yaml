@@ -8,4 +8,4 @@
 
 - name: Let the nodes outside the run admit the joining ones
   include_tasks: admit.yaml
-  when: firewall_restricts && kube_installed.role === null && firewall_outside.length > 0
+  when: [firewall_restricts, kube_installed.role === null, firewall_outside.length > 0]
