@@ -1,6 +1,7 @@
 import { pure } from 'tsplay'
 import { bool, commandText, hostList } from 'tsplay/kit'
 import type { NodePorts } from 'tsplay/roles/kube_cluster/lib/ports.js'
+import { restricts } from 'tsplay/roles/kube_cluster/lib/ports.js'
 import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { compact, isPublic, isSource } from '../lib/blocks.js'
 import {
@@ -29,12 +30,11 @@ interface Lists {
   readonly firewall_node_ports_from?: List
 }
 
-/** Returns the subjects whose list names sources. An empty list leaves the decision to the host's firewall. */
+/** Returns the subjects whose list names sources. */
 export const kubeListedSubjects = pure((host: Lists, isServer = true): Subject[] =>
   (['api', 'web', 'node_ports'] as const).filter((subject) => {
-    const from = [host[`firewall_${subject}_from`] || []].flat()
     const isManaged = bool.safeParse(host.manage_firewall ?? true).data !== false
-    return isManaged && from.length > 0 && !from.includes('any') && (isServer || subject !== 'api')
+    return isManaged && restricts(host[`firewall_${subject}_from`]) && (isServer || subject !== 'api')
   }),
 )
 

@@ -4,6 +4,7 @@ import type { HostFacts } from 'tsplay/roles/k3s_cluster/lib/types.js'
 import { isSame, type Origin, originProblem } from 'tsplay/roles/kube_backup/lib/origin.js'
 import { isOlder } from 'tsplay/roles/kube_cluster/lib/releases.js'
 import type { Hosts, HostVars, TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import { parseToken } from 'tsplay/roles/kube_ownership/lib/k3s/token.js'
 
 const textOf = (result: { text?: string } | undefined): string | undefined => result?.text?.trim()
 
@@ -127,50 +128,36 @@ function tokenOfPasswords(text = ''): string {
   return password === undefined ? '' : `K10::server:${password}`
 }
 
+interface TokenFiles {
+  k3s_current_token: Text
+  k3s_servers: Hosts
+  hostvars: HostVars<{
+    k3s_pre_restore_token_file?: TaskResult
+    k3s_current_token_file?: TaskResult
+    k3s_previous_token_file?: TaskResult
+    k3s_passwords_file?: TaskResult
+  }>
+}
+
 /** Returns all tokens that nodes may have, the current one first. An interrupted rotation or restore leaves several. */
-export const k3sReplacedTokens = pure(
-  (input: {
-    k3s_current_token: Text
-    k3s_servers: Hosts
-    hostvars: HostVars<{
-      k3s_pre_restore_token_file?: TaskResult
-      k3s_current_token_file?: TaskResult
-      k3s_previous_token_file?: TaskResult
-      k3s_passwords_file?: TaskResult
-    }>
-  }) => {
-    const others = input.k3s_servers.flatMap((name) => {
-      const host = input.hostvars[name]!
-      const files = [
-        host.k3s_pre_restore_token_file,
-        host.k3s_current_token_file,
-        host.k3s_previous_token_file,
-      ]
-      return [
-        ...files.flatMap((file) => textOf(file)?.split('\n') ?? []),
-        tokenOfPasswords(textOf(host.k3s_passwords_file)),
-      ]
-    })
-    return [...new Set([input.k3s_current_token ?? '', ...others])].filter((token) => token !== '')
-  },
-)
+export const k3sReplacedTokens = pure((input: TokenFiles) => {
+  const others = input.k3s_servers.flatMap((name) => {
+    const host = input.hostvars[name]!
+    const files = [host.k3s_pre_restore_token_file, host.k3s_current_token_file, host.k3s_previous_token_file]
+    return [
+      ...files.flatMap((file) => textOf(file)?.split('\n') ?? []),
+      tokenOfPasswords(textOf(host.k3s_passwords_file)),
+    ]
+  })
+  return [...new Set([input.k3s_current_token ?? '', ...others])].filter((token) => token !== '')
+})
 
 /** Returns the [old, new] pairs to replace in the files of servers, for the token's password and for its CA hash. */
 export const k3sTokenChanges = pure(
-  (input: {
-    k3s_restore_token: Text
-    k3s_current_token: Text
-    k3s_servers: Hosts
-    hostvars: HostVars<{
-      k3s_pre_restore_token_file?: TaskResult
-      k3s_current_token_file?: TaskResult
-      k3s_previous_token_file?: TaskResult
-      k3s_passwords_file?: TaskResult
-    }>
-  }): (readonly [string, string])[] => {
+  (input: TokenFiles & { k3s_restore_token: Text }): (readonly [string, string])[] => {
     const { k3s_restore_token: next } = input
     if (next === null) return []
-    const passwordOf = (token: string) => token.replace(/^K10[0-9a-f]*::[^:]*:/, '')
+    const passwordOf = (token: string) => parseToken(token).secret
     const hashOf = (token: string) => token.replace(/::.*$/, '')
     const tokens = k3sReplacedTokens(input)
     return [passwordOf, hashOf]

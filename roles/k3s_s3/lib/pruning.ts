@@ -32,5 +32,5 @@ export function pruningProblems({ settings, objects, problem, discard_snapshots 
           'Or give the new cluster a folder of its own, with etcd-s3-folder',
           `If you do not need them, add ${option}`,
         )
-  return [withCode('snapshot-loss', refused)].flat()
+  return [withCode('snapshot-loss', refused)]
 }

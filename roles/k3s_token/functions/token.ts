@@ -2,6 +2,7 @@ import { pure } from 'tsplay'
 import { commandText } from 'tsplay/kit'
 import { healthyFirst } from 'tsplay/roles/k3s_power/lib/order.js'
 import type { Hosts, HostVars, LoopResult, TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import { parseToken } from 'tsplay/roles/kube_ownership/lib/k3s/token.js'
 import type { Change, Request } from 'tsplay/roles/kube_state/lib/request.js'
 import type { State } from 'tsplay/roles/kube_state/lib/state.js'
 import type { Results } from '../interface.js'
@@ -58,10 +59,7 @@ export const k3sTokenNew = pure(
   }) =>
     input.ansible_check_mode && !input.k3s_token_rotation_in_progress
       ? 'the-one-that-would-be-made'
-      : input.hostvars[input.k3s_token_server]!.k3s_token_after_rotation!.text!.trim().replace(
-          /^K10[0-9a-f]*::[^:]*:/,
-          '',
-        ),
+      : parseToken(input.hostvars[input.k3s_token_server]!.k3s_token_after_rotation!.text!).secret,
 )
 
 /** Checks that a server rejects the old token and accepts the new one. Returns the problem, or null. */

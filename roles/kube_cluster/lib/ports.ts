@@ -35,3 +35,9 @@ export function singlePorts(port: Port): readonly Port[] {
   const [first = 0, last = first] = range.split('-').map(Number)
   return Array.from({ length: last - first + 1 }, (_, at): Port => `${first + at}/${protocol}`)
 }
+
+/** Whether a list names sources. An empty list leaves the decision to the host's firewall. */
+export function restricts(list: unknown): boolean {
+  const from = [list || []].flat()
+  return from.length > 0 && !from.includes('any')
+}

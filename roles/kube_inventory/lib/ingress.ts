@@ -1,5 +1,6 @@
 import type { Finding, Setting } from 'tsplay'
 import { bool } from 'tsplay/kit'
+import { restricts } from 'tsplay/roles/kube_cluster/lib/ports.js'
 import { type Cluster, refusal } from './cluster.js'
 import { settingsOfK3s } from './components.js'
 
@@ -10,11 +11,6 @@ function lacksKubeProxy(server: string, cluster: Cluster): boolean {
       ? (Object(read('kubeadm_cluster_config')).proxy?.disabled ?? read('kube_proxy_remove'))
       : settingsOfK3s(server, cluster)['disable-kube-proxy']
   return bool.safeParse(isDisabled).data === true
-}
-
-const restricts = (value: unknown): boolean => {
-  const from = [value || []].flat()
-  return from.length > 0 && !from.includes('any')
 }
 
 /** Returns why a list of sources would not restrict, and the remedy. */

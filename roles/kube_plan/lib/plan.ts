@@ -107,12 +107,10 @@ export function planOf(spec: Spec, state: State, request: Request): Plan {
   const warnings = [
     ...withDefaultCode('skipped', skippedWarnings(cluster, request)),
     ...withDefaultCode('not-ready', readinessWarnings(cluster, request)),
-    ...changes
-      .flatMap(({ warning, advice }) => [
-        warning ? withCode('one-way', warning) : [],
-        advice ? withCode('manual-step', advice) : [],
-      ])
-      .flat(),
+    ...changes.flatMap(({ warning, advice }) => [
+      ...(warning ? [withCode('one-way', warning)] : []),
+      ...(advice ? [withCode('manual-step', advice)] : []),
+    ]),
     ...withDefaultCode('volume-loss', losses),
     ...withDefaultCode('expelled', rejoins),
     ...unlocated,

@@ -98,13 +98,13 @@ export const kubeadmFromKubespray = pure(
       ...unusedWarning('these variables of the inventory do not configure the cluster', 'settings'),
     ]
     if (input.configures)
-      problems.push(
-        ...ignored.splice(0).map((text) => `${text}. Delete them, or list them in tsplay_own_names`),
-      )
+      problems.push(...ignored.map((text) => `${text}. Delete them, or list them in tsplay_own_names`))
     return {
       hosts,
       problems,
-      warnings: [...ignored, ...differenceWarnings].map((text) => `warning: ${text}`),
+      warnings: [...(input.configures ? [] : ignored), ...differenceWarnings].map(
+        (text) => `warning: ${text}`,
+      ),
     }
   },
 )

@@ -21,7 +21,7 @@ import { discardAdvice } from './removal/verdict.js'
 import { planRemovals } from './removals.js'
 import { autoscalerWarnings, scalingLosses } from './replicas.js'
 import type { Situation } from './situation.js'
-import { planWaits, type Waits, waitWarnings } from './waits.js'
+import { planWaits, type Waits, waitFailures } from './waits.js'
 import { planWrites } from './writes.js'
 
 /** A situation, with the changes that dry runs have predicted. */
@@ -197,7 +197,7 @@ export function planOf(forecast: Forecast): Plan {
         ),
     warnings,
     lasting,
-    failures: [...waitWarnings(forecast, waits), ...checked.failures, ...crds.failures],
+    failures: [...waitFailures(forecast, waits), ...checked.failures, ...crds.failures],
     crds: crds.updates,
     risks: [
       ...(deleted.length > 0 ? removals.risks : []),

@@ -39,7 +39,7 @@ export function planWaits({ request, record, cluster }: Situation, { requested }
   return { due: open.filter((wait) => !later.includes(wait)), later }
 }
 
-export function waitWarnings({ request, cluster }: Situation, { later }: Waits): Problem[] {
+export function waitFailures({ request, cluster }: Situation, { later }: Waits): Problem[] {
   if (!request.changes_nodes || later.length === 0) return []
   const names = someOf(later.map(({ object }) => cluster.labelOf(object)))
   return [
