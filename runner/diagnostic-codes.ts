@@ -162,7 +162,7 @@ export const diagnosticCodes = {
   },
   consent: {
     meaning:
-      'The inventory sets an option that accepts a risk, such as `confirm`, `force`, `prune_nodes` or `discard_data`. It would apply to every run, also to losses that nobody intended. Commands that cannot use it only warn.',
+      'The inventory sets an option that accepts a risk, such as `confirm`, `force`, `prune_nodes` or `discard_data`. It would apply to every run, and could cause unintended data loss. Commands that cannot use it only warn.',
     solution: 'Delete the line, and add the option to the one command that needs it.',
     files: {
       'inventory.yaml': 'server:\n  hosts: { web: }\n  vars: { discard_data: true }\n',

@@ -11,7 +11,7 @@ export interface Params {
 }
 
 export interface Inputs {
-  /** The consent that the first enforcement of firewall_api_from cuts off current clients. */
+  /** The consent that the first enforcement of firewall_api_from blocks current clients. */
   firewall_cut_clients: unknown
 }
 

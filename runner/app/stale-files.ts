@@ -12,7 +12,7 @@ function statOf(path: string): Stats | undefined {
 
 /**
  * Remembers the present versions of a run's output files. The returned function deletes those that the run has not replaced,
- * so that nobody takes them for its result.
+ * so that stale output is not mistaken for its result.
  */
 export function watchStaleFiles(
   paths: readonly (string | undefined)[],

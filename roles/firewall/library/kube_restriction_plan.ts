@@ -9,7 +9,7 @@ export const kubeRestrictionPlanModule = defineControl({
   doc: {
     summary: 'Plan the table that enforces the lists of sources',
     description:
-      'Returns `table`, the file for nftables, and `undo`, the commands that load the present one. Fails if the table would cut off a client of the API. Changes nothing.',
+      'Returns `table`, the file for nftables, and `undo`, the commands that load the present one. Fails if the table would block a client of the API. Changes nothing.',
     examples: [
       "- kube_restriction_plan: { cluster: <%= firewall_cluster %>, subjects: [api], nodes: <%= firewall_node_sources %>, ssh_ports: [22], file: '' }\n  register: plan",
     ],
@@ -43,9 +43,9 @@ export const kubeRestrictionPlanModule = defineControl({
       return { fields: { table: restrictingTable(request), undo: noTable + previous } }
     const problem = wrongSetting(
       'firewall_api_from',
-      `firewall_api_from would cut off current clients of the API: ${clients.join(', ')}`,
+      `firewall_api_from would block current clients of the API: ${clients.join(', ')}`,
       'Add them to the list',
-      { text: 'Or cut them off', repeat: true, options: { firewall_cut_clients: true } },
+      { text: 'Or block them', repeat: true, options: { firewall_cut_clients: true } },
     )
     throw new ModuleFailure(withCode('firewall', problem))
   },

@@ -45,7 +45,7 @@
   when: firewall_closes.includes('api') && !toBool(vars.firewall_cut_clients ?? false)
   register: firewall_clients
 
-- name: Check that no client is cut off
+- name: Check that no client is blocked
   kube_restriction_plan:
     <<: *table
     connections: <%= firewall_clients.stdout_lines %>

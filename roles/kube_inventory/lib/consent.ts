@@ -16,7 +16,7 @@ export const consents: ReadonlyMap<string, string> = new Map([
   ['discard_snapshots', 'prune the snapshots of another cluster'],
   ['discard_volumes', 'lose volumes'],
   ['rerun_jobs', 'repeat those Jobs'],
-  ['firewall_cut_clients', 'cut off clients of the API'],
+  ['firewall_cut_clients', 'block clients of the API'],
   ['prune', 'remove unlisted nodes'],
   ['prune_nodes', 'remove unlisted nodes'],
   ['cluster_scale_prune', 'remove unlisted nodes'],

@@ -112,7 +112,7 @@ describe('the overlay on a public address', () => {
 })
 
 describe('the lists of sources', () => {
-  it('refuse to cut off a client of the API', async () => {
+  it('refuse to block a client of the API', async () => {
     for (const name of [server, agent]) await sudo(name, pod)
     await expectReached(stranger, server, all, all)
     const client = connect(6443, addressOf(server)).on('error', () => undefined)
@@ -128,7 +128,7 @@ describe('the lists of sources', () => {
       'firewall_cut_clients=true',
     )
     client.destroy()
-    expect(failures(refused)).toContain(`would cut off current clients of the API: ${from}`)
+    expect(failures(refused)).toContain(`would block current clients of the API: ${from}`)
     expect(succeeded(forced).output.slice(-2000)).toMatch(
       /Losses and outages\n.*will reach the API on server-1/,
     )

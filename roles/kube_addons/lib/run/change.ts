@@ -32,7 +32,7 @@ function chartErrors({ cluster, warnings, failures }: Execution, outcomes: Progr
     if (state === 'left') return refusal(`${label} was not started: ${cause}`)
     if (state === 'failed' && !step.isOptional)
       return chartProblem(step.chart, `${label} has failed: ${cause}`, helmRemedy(step, cause, cluster))
-    // Nobody has asked for what k3s installs by itself, and a cluster may get its first worker later.
+    // The inventory does not request the packaged charts of k3s, and the first agent may join later.
     const isExpected =
       step.state === 'policy' || (step.state === 'starting' && step.isOptional) || cause === noNode
     if (isExpected) warnings.push(`${label} is not installed yet: ${cause}`)
