@@ -15,7 +15,7 @@ kubernetes:
     ansible_become: true
 
     distribution: kubeadm
-    kubeadm_version: v1.37.1
+    kubeadm_version: v1.37.2
     cluster_context: kubeadm-ha
 
     # A free address in the subnet of the servers. The API listens on port 8443. The address cannot be changed later.

@@ -30,7 +30,7 @@
   become: true
   gather_facts: false
   any_errors_fatal: true
-  roles: [kube_distribution]
+  roles: [kube_cluster]
   tasks:
     - name: Defragment the member
       kube_defragment: "<%= { ...kube_etcd_access, disarm: inventory_hostname === ansible_play_hosts_all.at(-1), timeout: 300 * cluster_timeout_factor } %>"
@@ -43,4 +43,4 @@
   become: true
   gather_facts: false
   tasks:
-    - import_role: { name: kube_volumes, tasks_from: backup }
+    - import_role: { name: kube_cluster, tasks_from: volumes/backup }

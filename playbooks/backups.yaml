@@ -15,4 +15,5 @@
 - name: List the backups
   hosts: <%= kube_servers %>
   gather_facts: false
-  roles: [kube_backups]
+  tasks:
+    - import_role: { name: kube_backup, tasks_from: list }

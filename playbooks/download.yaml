@@ -5,7 +5,7 @@
   tsplay_version: 0.9.0-dev
   listed: { Single steps and special clusters: 51 }
   examples:
-    - tsplay download v1.37.1 --architectures amd64,arm64
+    - tsplay download v1.37.2 --architectures amd64,arm64
   options:
     architectures: { type: list, choices: [amd64, arm64, arm, ppc64le, s390x], description: 'the architectures of the hosts, such as amd64,arm64 (amd64)' }
     k3s_version: { from: parts/options.yaml }
@@ -19,7 +19,7 @@
   hosts: <%= kube_servers.slice(0, 1) %>
   gather_facts: false
   vars: { ansible_become: false, kube_architectures: "<%= kubeArchitectures(vars.architectures ?? 'amd64') %>" }
-  roles: [kube_distribution]
+  roles: [kube_cluster]
   tasks:
     - name: Check that a directory is set
       assert:
@@ -39,13 +39,13 @@
           - Set it in the inventory to the version to download
         quiet: true
 
-    - import_role: { name: k3s_binary, tasks_from: airgap }
+    - import_role: { name: k3s_service, tasks_from: binary/airgap }
       when: kube_distribution === 'k3s'
 
-    - include_role: { name: kubeadm_install, tasks_from: airgap }
+    - include_role: { name: kubeadm_node, tasks_from: install/airgap }
       when: kube_distribution === 'kubeadm'
 
-    - include_role: { name: kubeadm_addons, tasks_from: airgap }
+    - include_role: { name: kubeadm_node, tasks_from: addons/airgap }
       when: kube_distribution === 'kubeadm'
 
     - include_role: { name: kubeadm_etcd, tasks_from: airgap }

@@ -32,9 +32,9 @@
   any_errors_fatal: true
   # Only -e can override these, because inventories use the same names for other purposes.
   vars: { user: null, user_groups: null, lifetime: null, role: null, namespace: null, all_namespaces: null, revoke: null, kubeconfig: null }
-  roles: [kube_distribution]
+  roles: [kube_cluster]
   tasks:
-    - include_role: { name: kube_user_access, tasks_from: options }
+    - include_role: { name: kube_kubeconfig, tasks_from: user/options }
 
 - import_playbook: parts/shared/survey.yaml
   vars: { kube_configures: false, kube_reads: servers }

@@ -33,7 +33,8 @@
   hosts: "<%= [...kube_hosts, ...toBool(vars.with_etcd ?? false) ? kube_etcd_hosts : []] %>"
   become: true
   any_errors_fatal: true
-  roles: [kube_patch]
+  tasks:
+    - import_role: { name: kube_reboot, tasks_from: patch }
 
 - import_playbook: parts/shared/reboot.yaml
   vars: { kube_drains_by_default: <%= kube_members.length > 1 %> }

@@ -15,7 +15,7 @@
   become: true
   gather_facts: true
   gather_timeout: <%= cluster_facts_timeout %>
-  roles: [kube_distribution]
+  roles: [kube_cluster]
   tasks:
     # Each shard would resolve a channel separately, and could get a different release.
     - name: Check that the inventory pins a version
@@ -26,10 +26,10 @@
         remedies: ['Set <%= kube_distribution %>_version in the inventory']
         quiet: true
 
-    - import_role: { name: kube_ownership, tasks_from: alone }
+    - import_role: { name: kube_cluster, tasks_from: ownership/alone }
 
-    - import_role: { name: k3s_binary, tasks_from: prepare }
+    - import_role: { name: k3s_service, tasks_from: binary/prepare }
       when: kube_distribution === 'k3s'
 
-    - import_role: { name: kubeadm_install, tasks_from: prepare }
+    - import_role: { name: kubeadm_node, tasks_from: install/prepare }
       when: kube_distribution === 'kubeadm'

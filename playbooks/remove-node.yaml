@@ -37,7 +37,7 @@
         cluster_remove_names: <%= kubeNodeNames(vars.node) %>
         cluster_remove_force: <%= toBool(vars.force ?? false) %>
 
-    - include_role: { name: kube_skip }
+    - include_role: { name: kube_cluster, tasks_from: skip }
       vars: { kube_skip_except: <%= cluster_remove_names %> }
       when: kubeSilentHosts(kube_agents, hostvars).length > 0
 
@@ -57,7 +57,7 @@
     # Creates the groups kube_leave and kube_stay for the plays below.
     - import_role: { name: kube_remove, tasks_from: group-hosts }
 
-    - import_role: { name: kube_ownership, tasks_from: require }
+    - import_role: { name: kube_cluster, tasks_from: ownership/require }
       when: kube_staying.includes(inventory_hostname)
 
 - import_playbook: parts/shared/removal.yaml

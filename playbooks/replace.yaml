@@ -31,7 +31,7 @@
     cluster_scale_old: <%= String(vars.old ?? '').split(/[\s,]+/).filter(name => name !== '') %>
     cluster_remove_force: <%= toBool(vars.force ?? false) %>
   tasks:
-    - import_role: { name: kube_scale, tasks_from: check-replacement }
+    - import_role: { name: kube_remove, tasks_from: scale/check-replacement }
 
 - import_playbook: parts/shared/survey.yaml
   vars: { kube_configures: false, kube_refuses: servers }
@@ -46,7 +46,7 @@
   any_errors_fatal: true
   vars: *request
   tasks:
-    - import_role: { name: kube_scale, tasks_from: plan-replacement }
+    - import_role: { name: kube_remove, tasks_from: scale/plan-replacement }
 
     - import_role: { name: kube_remove, tasks_from: check-host }
       when: kube_leaving_node !== null
@@ -61,12 +61,12 @@
   any_errors_fatal: true
   vars: *request
   tasks:
-    - import_role: { name: kube_scale, tasks_from: plan-replacement }
+    - import_role: { name: kube_remove, tasks_from: scale/plan-replacement }
 
     - import_role: { name: kube_remove, tasks_from: group-hosts }
 
     # Looks again, because scale.yaml has wiped the leftovers.
-    - import_role: { name: kube_scale, tasks_from: find-leftovers }
+    - import_role: { name: kube_remove, tasks_from: scale/find-leftovers }
 
 - import_playbook: parts/shared/removal.yaml
   vars: *request

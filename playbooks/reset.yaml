@@ -21,9 +21,12 @@
   gather_facts: false
   any_errors_fatal: true
   vars: { kube_configures: false, k3s_reset_force: <%= vars.force ?? false %>, kube_reset_force: <%= k3s_reset_force %> }
-  # kube_reset refuses a harmful reset here, before the question.
-  roles: [kube_ownership, kube_reset]
+  # A harmful reset is refused here, before the question.
   tasks:
+    - import_role: { name: kube_cluster, tasks_from: ownership }
+
+    - import_role: { name: kube_remove, tasks_from: reset }
+
     - name: Show the installations that the reset removes
       debug: { msg: "<%= ['cluster: ' + cluster_context, ...kube_reset_report.found, ...kube_reset_etcd, ...kube_reset_volumes] %>" }
       vars: { kube_reset_etcd: "<%= kube_etcd_hosts.length > 0 ? ['its etcd: ' + kube_etcd_hosts.join(', ')] : [] %>" }
@@ -42,7 +45,7 @@
       private: false
       deferred: true
       when: vars.confirm === undefined && !ansible_check_mode
-  roles: [kube_distribution]
+  roles: [kube_cluster]
   tasks:
     - name: Check the name of the cluster
       assert:
@@ -58,7 +61,7 @@
   hosts: <%= kube_hosts %>
   gather_facts: false
   tasks:
-    - import_role: { name: kube_ownership, tasks_from: remaining-data }
+    - import_role: { name: kube_cluster, tasks_from: ownership/remaining-data }
 
     - name: Say which hosts were reset
       set_summary:

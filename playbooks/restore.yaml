@@ -33,9 +33,9 @@
   hosts: <%= kube_servers %>
   gather_facts: false
   any_errors_fatal: true
-  roles: [kube_distribution]
+  roles: [kube_cluster]
   tasks:
-    - import_role: { name: kube_backups, tasks_from: source }
+    - import_role: { name: kube_backup, tasks_from: list/source }
 
 - import_playbook: parts/shared/survey.yaml
   vars: { kube_configures: false, kube_restores: true }
@@ -47,7 +47,7 @@
   become: true
   gather_facts: false
   any_errors_fatal: true
-  roles: [kube_distribution]
+  roles: [kube_cluster]
   tasks:
     - name: Ask the servers that the agent knows
       kube_former_servers: "<%= { ...kube_former_query, kubectl: kube_kubectl, data_dir: kube_data_dir, timeout: 5 * cluster_timeout_factor } %>"
@@ -64,7 +64,7 @@
 - name: Prepare the question
   hosts: "<%= ansible_check_mode ? kube_servers : [] %>"
   gather_facts: false
-  roles: [kube_distribution]
+  roles: [kube_cluster]
   tasks:
     - name: Require the name of the cluster
       set_fact: { tsplay_confirmation: <%= String(cluster_context) %> }

@@ -29,7 +29,8 @@
   hosts: <%= k3s_server_hosts %>
   become: true
   any_errors_fatal: true
-  roles: [k3s_secrets_encryption]
+  tasks:
+    - import_role: { name: k3s_credentials, tasks_from: encryption }
 
 # A change has up to three steps. After each step, all servers restart to load the result.
 - import_playbook: parts/k3s/secrets-encryption-step.yaml
@@ -46,4 +47,4 @@
   become: true
   roles: [k3s_cluster]
   tasks:
-    - include_role: { name: k3s_secrets_encryption, tasks_from: show }
+    - include_role: { name: k3s_credentials, tasks_from: encryption/show }

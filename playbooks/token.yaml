@@ -31,35 +31,39 @@
   hosts: <%= k3s_hosts %>
   become: true
   tasks:
-    - import_role: { name: k3s_token, tasks_from: plan }
+    - import_role: { name: k3s_credentials, tasks_from: token/plan }
 
 - name: Change the token
+  vars: { tsplay_topic: means }
   hosts: <%= k3s_server_hosts %>
   become: true
   any_errors_fatal: true
-  roles: [k3s_token]
+  tasks:
+    - import_role: { name: k3s_credentials, tasks_from: token }
 
 - name: Write the new token on every node
+  vars: { tsplay_topic: means }
   hosts: <%= k3s_hosts %>
   become: true
   tasks:
-    - import_role: { name: k3s_token, tasks_from: distribute }
+    - import_role: { name: k3s_credentials, tasks_from: token/distribute }
       when: facts.k3s.role !== null
 
 - name: Restart the nodes with the new token
-  vars: { kube_phase: token }
+  vars: { kube_phase: token, tsplay_topic: means }
   hosts: <%= kube_phase_hosts %>
   serial: <%= kube_phase_batches %>
   become: true
   any_errors_fatal: true
   tasks:
-    - import_role: { name: k3s_token, tasks_from: node }
+    - import_role: { name: k3s_credentials, tasks_from: token/node }
 
 # Until every node has the new token, the servers keep the old one for the next run.
 - name: Finish the token change
+  vars: { tsplay_topic: means }
   hosts: <%= k3s_hosts %>
   become: true
   any_errors_fatal: true
   tasks:
-    - import_role: { name: k3s_token, tasks_from: finished }
+    - import_role: { name: k3s_credentials, tasks_from: token/finished }
       when: kube_is_server && kube_no_host_failed

@@ -9,7 +9,7 @@
   configures: true
   listed: { Change nodes: 20 }
   examples:
-    - tsplay upgrade v1.37.1
+    - tsplay upgrade v1.37.2
   options:
     k3s_version: { from: parts/options.yaml }
     kubeadm_version: { from: parts/options.yaml }
@@ -35,7 +35,7 @@
 - name: Compare the version with the inventory
   hosts: <%= kube_hosts %>
   gather_facts: false
-  roles: [kube_distribution]
+  roles: [kube_cluster]
   tasks:
     - name: Say what to set in the inventory
       kube_version_advice: { setting: <%= kube_distribution %>_version }

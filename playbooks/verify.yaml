@@ -19,7 +19,7 @@
   hosts: "<%= vars.ansible_limit ? kube_hosts : [] %>"
   gather_facts: false
   any_errors_fatal: true
-  roles: [kube_distribution]
+  roles: [kube_cluster]
   tasks:
     - name: Check that the limit includes a server
       fail:
@@ -39,7 +39,7 @@
   gather_facts: false
   # The status of an unreachable node is still checked through the API.
   ignore_unreachable: true
-  roles: [kube_distribution]
+  roles: [kube_cluster]
   tasks:
     - include_role: { name: kube_verify, tasks_from: runtime }
       when: vars.cluster_verify_checks?.includes('cgroups') ?? true

@@ -143,8 +143,8 @@ export const diagnosticCodes = {
     solution:
       'Correct the name. [Variables](variables.md) lists those of all roles. If the variable is your own, list it in `tsplay_own_names`.',
     files: {
-      'inventory.yaml': 'all:\n  hosts: { web: }\n  vars: { k3s_versoin: v1.37.1+k3s1 }\n',
-      'site.yaml': '- hosts: all\n  roles: [k3s_binary]\n',
+      'inventory.yaml': 'all:\n  hosts: { web: }\n  vars: { k3s_versoin: v1.37.2+k3s1 }\n',
+      'site.yaml': '- hosts: all\n  roles: [k3s_server]\n',
     },
     prints: "inventory.yaml:3:11: warning: nothing uses the variable 'k3s_versoin' [unused-variable]",
   },
@@ -155,7 +155,7 @@ export const diagnosticCodes = {
     files: {
       'inventory.yaml': 'server:\n  hosts: { web: }\n  vars: { node_labels: { disk: ssd } }\n',
       'site.yaml':
-        '- description: Prepares the nodes.\n  checks: [kubeInventoryFindings]\n- hosts: server\n  roles: [kube_distribution]\n',
+        '- description: Prepares the nodes.\n  checks: [kubeInventoryFindings]\n- hosts: server\n  roles: [kube_cluster]\n',
     },
     options: '--syntax-check',
     prints: "inventory.yaml:3:11: warning: nothing uses the variable 'node_labels' [no-effect]",
@@ -166,7 +166,7 @@ export const diagnosticCodes = {
     solution: 'Delete the line, and add the option to the one command that needs it.',
     files: {
       'inventory.yaml': 'server:\n  hosts: { web: }\n  vars: { discard_data: true }\n',
-      'site.yaml': '- hosts: server\n  roles: [kube_distribution]\n',
+      'site.yaml': '- hosts: server\n  roles: [kube_cluster]\n',
     },
     options: '--syntax-check',
     prints:

@@ -1,4 +1,4 @@
-import type { TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { TaskResult, Text } from 'tsplay/roles/lib/cluster/types.js'
 
 export interface Params {
   /** The server that reads the kubelet's settings. Default: `kube_kubectl_host`. */

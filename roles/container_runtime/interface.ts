@@ -1,4 +1,4 @@
-import type { TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { TaskResult } from 'tsplay/roles/lib/cluster/types.js'
 
 export interface Results {
   /** The directories that had NVIDIA's runtime before this run. */

@@ -1,4 +1,4 @@
-import type { Hosts } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Hosts } from 'tsplay/roles/lib/cluster/types.js'
 
 export interface Params {
   firewall_nodes?: Hosts

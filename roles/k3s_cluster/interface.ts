@@ -1,35 +1,24 @@
-import type { TimerSettings } from 'tsplay/roles/kube_backup/lib/schedule.js'
-import type { Variables as Shared } from 'tsplay/roles/kube_cluster/interface.js'
-import type { ResultOf } from 'tsplay/roles/kube_cluster/lib/result.js'
-import type { Hosts, Settings, TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
-import type { Installation } from 'tsplay/roles/kube_ownership/lib/k3s/read.js'
-import type { Effective } from 'tsplay/roles/kube_ownership/lib/k3s/settings.js'
+import type { Variables as Shared } from 'tsplay/roles/kube_common/interface.js'
+import type { TimerSettings } from 'tsplay/roles/lib/backup/schedule.js'
+import type { ResultOf } from 'tsplay/roles/lib/cluster/result.js'
+import type { Hosts, Settings, TaskResult, Text } from 'tsplay/roles/lib/cluster/types.js'
+import type { StoredObject } from 'tsplay/roles/lib/k3s/s3/answers.js'
+import type { Installation } from 'tsplay/roles/lib/ownership/k3s/read.js'
+import type { Effective } from 'tsplay/roles/lib/ownership/k3s/settings.js'
 import type { k3sRuntimeCheckModule } from './library/k3s_runtime_check.js'
-
-type OneOrMany = string | readonly string[]
-
-/** The settings of k3s, with the types of those that expressions read. */
-interface Config extends Settings {
-  'cluster-cidr'?: OneOrMany
-  'cluster-domain'?: string
-  'data-dir'?: string
-  disable?: OneOrMany
-  'etcd-snapshot-dir'?: string
-  'flannel-backend'?: string
-  'flannel-conf'?: string
-  'kube-apiserver-arg'?: OneOrMany
-  'kube-controller-manager-arg'?: OneOrMany
-  'kubelet-arg'?: OneOrMany
-  'node-external-ip'?: OneOrMany
-  'node-ip'?: OneOrMany
-  'service-cidr'?: OneOrMany
-  'service-node-port-range'?: string
-}
 
 export interface Params {
   /** The files of the runtime that the run will write. */
   k3s_next_files: readonly { dest: string; content: string }[]
   k3s_deletes_files: boolean
+
+  /** Whether a reboot follows. Default: false. */
+  k3s_reboots?: boolean
+
+  /** The name of the snapshot to download. */
+  k3s_bucket_object: string
+  /** The file on the server that gets it. */
+  k3s_bucket_dest: string
 }
 
 export interface Inputs {
@@ -55,6 +44,16 @@ export interface Results {
   /** Set once the keys of the settings are checked. */
   k3s_checked_keys: TaskResult
   k3s_started_together: TaskResult
+
+  /** Set once the settings that a takeover would lose are checked. */
+  k3s_losses: TaskResult
+  k3s_former_files: TaskResult
+
+  k3s_flannel_conf: TaskResult
+
+  k3s_bucket_listing: { objects?: readonly StoredObject[] | null; problem?: Text }
+  /** Why the last snapshot of this server has not reached S3. */
+  k3s_upload_failure: Text
 }
 
 export interface Variables {
@@ -159,4 +158,30 @@ export interface Variables {
   k3s_servers: Shared['kube_servers']
   k3s_unit: Shared['kube_unit']
   k3s_units: Shared['kube_units']
+
+  k3s_uses_s3: boolean
+  /** The `etcd-s3-…` settings without that prefix, with their secrets. */
+  k3s_bucket_settings: Settings
+  /** The Secret that has these settings, if k3s takes them from one. */
+  k3s_bucket_secret_name: Text
+}
+
+type OneOrMany = string | readonly string[]
+
+/** The settings of k3s, with the types of those that expressions read. */
+interface Config extends Settings {
+  'cluster-cidr'?: OneOrMany
+  'cluster-domain'?: string
+  'data-dir'?: string
+  disable?: OneOrMany
+  'etcd-snapshot-dir'?: string
+  'flannel-backend'?: string
+  'flannel-conf'?: string
+  'kube-apiserver-arg'?: OneOrMany
+  'kube-controller-manager-arg'?: OneOrMany
+  'kubelet-arg'?: OneOrMany
+  'node-external-ip'?: OneOrMany
+  'node-ip'?: OneOrMany
+  'service-cidr'?: OneOrMany
+  'service-node-port-range'?: string
 }

@@ -1,4 +1,4 @@
-import type { Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Text } from 'tsplay/roles/lib/cluster/types.js'
 
 export interface Params {
   /** The node must be Ready after this time. Default: the last start of k3s. */

@@ -1,18 +1,25 @@
-import type { ResultOf } from 'tsplay/roles/kube_cluster/lib/result.js'
-import type { Text } from 'tsplay/roles/kube_cluster/lib/types.js'
-import type { Due } from './lib/change.js'
+import type { ResultOf } from 'tsplay/roles/lib/cluster/result.js'
+import type { TaskResult, Text } from 'tsplay/roles/lib/cluster/types.js'
+import type { Due } from 'tsplay/roles/lib/k3s/service/change.js'
 import type { k3sServiceState } from './library/k3s_service_state.js'
 
 export interface Params {
   /** Whether to start k3s without waiting for the node. Default: false. */
   k3s_start_only?: boolean
   k3s_keeps_files?: boolean
+
+  k3s_release_asked?: Text
+  k3s_images?: readonly string[]
 }
 
 export interface Results {
   k3s_state: ResultOf<typeof k3sServiceState>
   /** What the node needs. */
   k3s_due: Due
+
+  /** Set once the files of the release are on the host. */
+  k3s_at_hand: boolean
+  k3s_archive_manifest: TaskResult
 }
 
 export interface Variables {

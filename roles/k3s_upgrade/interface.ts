@@ -1,4 +1,4 @@
-import type { Hosts, TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Hosts, TaskResult, Text } from 'tsplay/roles/lib/cluster/types.js'
 
 export interface Params {
   /** Whether the plan leaves labels and taints as they are. Default: false. */

@@ -1,4 +1,5 @@
 import type { Problem } from 'tsplay/kit'
+import type { DnsPlan } from 'tsplay/roles/lib/objects/dns.js'
 
 export interface Params {
   /** The results of kube_manifest_file for the files that this run copies. Default: none. */
@@ -8,6 +9,12 @@ export interface Params {
   k3s_addons_prunes?: boolean
   k3s_addons_speaker?: string
   k3s_addons_dir?: string
+
+  /** The stage that read.yaml waits for. */
+  kube_dns_stage: DnsPlan['stages'][number]
+
+  /** Whether the run applies the objects of the inventory, and waits for the packaged charts. */
+  kube_traefik_applies?: boolean
 }
 
 export interface Results {

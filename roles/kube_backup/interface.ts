@@ -1,5 +1,5 @@
-import type { Identity } from 'tsplay/roles/kube_cluster/lib/identity.js'
-import type { BackupCommand } from './lib/command.js'
+import type { BackupCommand } from 'tsplay/roles/lib/backup/command.js'
+import type { Identity } from 'tsplay/roles/lib/cluster/identity.js'
 
 export interface Params {
   kube_timer_command: BackupCommand | null

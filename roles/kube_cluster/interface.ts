@@ -1,120 +1,120 @@
-import type { Origin } from './lib/node-record.js'
-import type { NodePorts } from './lib/ports.js'
-import type { Hosts, Installed, SystemFacts, Text } from './lib/types.js'
+import type { FoundAddress } from 'tsplay/roles/lib/address/addresses.js'
+import type { EtcdMember } from 'tsplay/roles/lib/cluster/cluster-view.js'
+import type { ClusterInfo, Hosts, Settings, TaskResult, Text } from 'tsplay/roles/lib/cluster/types.js'
+import type { Description } from 'tsplay/roles/lib/inventory/adopt/description.js'
+import type { Gathered, Installations } from 'tsplay/roles/lib/ownership/installations.js'
+import type { Owner } from 'tsplay/roles/lib/ownership/owner.js'
+import type { Absence } from 'tsplay/roles/lib/state/state.js'
+import type { Volume } from 'tsplay/roles/lib/volumes/volumes.js'
+
+export interface Results {
+  kube_found_addresses: Readonly<Record<string, FoundAddress>>
+
+  kube_check: { problems: readonly string[]; warnings: readonly string[] }
+  cgroup_look: TaskResult
+  kube_removed: TaskResult
+  kube_status_probe: TaskResult & { stdout: string }
+  /** Null before the survey. */
+  kube_cluster_info: ClusterInfo | null
+  kube_outside_info: { results?: readonly (ClusterInfo & { item: string })[] } | null
+  kube_status_members: {
+    /** The problems of NetworkPolicies that nothing enforces. */
+    policies?: readonly string[]
+    problems?: readonly string[]
+    warnings?: readonly string[]
+    agentless?: readonly EtcdMember[]
+    voters?: Readonly<Record<string, boolean>>
+  }
+  /** Warnings about former defaults that the cluster still has. */
+  kube_status_risks: readonly string[]
+  /** Set if no server answers, and the servers upload to S3. */
+  kube_status_snapshot: { time: number | null; has_token: boolean }
+  kube_status_backups: { age?: number | null; problem?: Text; warning?: Text }
+  kube_status_cache: { stdout?: string }
+  kube_status_log: { cause: Text; errors: readonly string[] }
+  kube_digests: readonly string[]
+  kube_test_image: Text
+
+  /** It has no installations if the host is unreachable. */
+  kube_installation: Installations & TaskResult
+  kube_owner: Owner
+  /** Whether roles use the settings of the installed node. */
+  kube_keeps_settings: boolean
+
+  /** Set if an agent of the run does not answer. */
+  kube_absences: { agents: readonly Absence[]; lines: readonly string[] }
+
+  kube_volume_list: TaskResult & { volumes?: readonly Volume[] }
+  kube_volume_directories: TaskResult
+  kube_awaited_volumes: { volumes?: readonly Volume[]; nodes?: readonly string[] }
+  /** The directories that Pending pods need on this host, and that do not exist. */
+  kube_missing_directories: TaskResult
+}
 
 export interface Params {
-  kube_applies?: boolean
+  kube_description: Description
+
+  /** Default: this host. */
+  kube_ca_host?: Text
+
+  /** Whether the server has no installation, so that the step `nodes` skips it. Default: false. */
+  kube_is_empty?: boolean
+
+  kube_downloads: readonly Download[]
+  kube_architectures: readonly string[]
+
+  /** False: roles use the settings of installed nodes, not those of the inventory. Default: true. */
+  kube_configures?: boolean
+  /** Whether the operation is a restore. Default: false. */
+  kube_restores?: boolean
+  /** Facts that the caller has just gathered. Default: the role reads the host. */
+  kube_fresh_facts?: Gathered
+
+  /** What a skipped node misses, if it is not the inventory. */
+  kube_skip_misses?: Text
+  /** The change of this run that would lock a skipped node out. */
+  kube_skip_lockout?: Text
+  /** The hosts and nodes that the command removes, which may be down. */
+  kube_skip_except?: readonly string[]
+  /** The sizes to which the command shrinks pools. */
+  kube_skip_sizes?: readonly { pool: string; size: unknown }[]
+
+  kube_is_first_survey?: boolean
+  kube_survey_facts?: readonly string[] | null
+  /** Continues the message "no server answers". Default: nothing. */
+  kube_answer_needed?: string
+  kube_key_host: string | null
+
+  /** The server to ask. Default: `kube_kubectl_host`. */
+  kube_volumes_host?: Text
+  /** The names of the nodes that leave. */
+  kube_volumes_leaving: readonly string[]
+  /** The claims of Pending pods. */
+  kube_awaited_claims: readonly { claim: string; pod: string }[]
+}
+
+export interface Inputs {
+  /** `tsplay init --from` sets this and the following. */
+  kube_inventory_file: string
+  kube_login: Settings
+  kube_new_name: string
+
+  /** Whether the command saves a plan, or compares one. */
+  tsplay_needs_key: boolean
+  /** Whether the command prints only the summary `Result`. */
+  tsplay_result: boolean
 }
 
 export interface Variables {
-  kube_addresses: Record<string, string>
-  kube_agents: Hosts
-  kube_api_servers: Hosts
-  kube_authorities: {
-    dir: string
-    names: readonly string[]
-    chains: boolean
-    service_key: string
-    service_public_key: Text
-    advice: string
-  }
-  kube_balancers: readonly string[]
-  kube_cgroup_driver: string
-  kube_checked_nodes: Hosts
-  kube_cni_dirs: { bin: string; conf: string }
-  kube_data_dir: string
-  kube_declared_sizes: { pool: string; size: unknown }[]
-  kube_distribution: 'k3s' | 'kubeadm'
-  kube_drain: { timeout: number }
-  kube_endpoint_server: Text
-  kube_etcd_servers: Hosts
-  kube_etcd_zones: Readonly<Record<string, Text>>
-  kube_external_database: boolean
-  kube_former_nodes: Hosts
-  kube_etcd_hosts: Hosts
-  kube_future_nodes: Hosts
-  kube_has_etcd: boolean
-  kube_has_own_cas: boolean
-  kube_host_files: readonly { path: string; mode: string; lines: readonly string[] }[]
-  kube_host_packages: readonly string[]
-  kube_host_ports: { ports: readonly string[]; conflict: string }
-  kube_hosts: Hosts
-  kube_installed: Installed
-  kube_is_node: boolean
-  kube_is_server: boolean
-  kube_joining: Hosts
-  kube_joining_agents: Hosts
-  kube_joining_servers: Hosts
-  kube_kubectl: string
-  kube_kubectl_argv: readonly string[]
-  kube_kubectl_host: string
-  kube_kubelet: {
-    args: readonly string[]
-    node_ip: Text | readonly string[]
-    external_ip: Text | readonly string[]
-  }
-  kube_kubelet_driver: Text
-  kube_leaving: readonly string[]
-  kube_members: Hosts
-  kube_networks: {
-    pods: readonly string[]
-    services: readonly string[]
-    node_ports: string
-    domain: string
-    manager_args: readonly string[]
-  }
-  kube_node_name: string
-  kube_nodes: Hosts
-  kube_origin: Origin | null
-  kube_other_distribution: Text
-  kube_own_facts: SystemFacts | null
-  kube_own_network: {
-    given: { address: Text; card: Text }
-    installed: { address: Text; endpoints: readonly string[] } | null
-    vpn: boolean
-  }
-  kube_own_runtime: boolean
-  kube_own_taints: Readonly<Record<string, boolean>>
-  kube_paths: { config: string; config_file: string; bin: string; host_record: string; kubeconfig: string }
-  kube_ports: NodePorts
-  kube_release: Text
-  kube_removers: readonly string[]
-  kube_requested_release: Text
-  kube_running_servers: Hosts
-  kube_runtime: {
-    query: readonly string[]
-    packages: readonly string[]
-    pause_image: string
-    pause_follows_release?: boolean
-  }
-  kube_runtime_wanted: string
-  kube_server_names: Readonly<Record<string, string[]>>
-  kube_servers: Hosts
-  kube_spare: Hosts
-  kube_staying: readonly string[]
-  kube_unit: string
-  kube_units: readonly string[]
-  kube_wanted_labels: Readonly<Record<string, Text>>
+  kube_api_names: readonly string[]
+  kube_reset_report: { found: string[]; remaining: string[] }
+  kube_unread_servers: Hosts
 }
 
-/** `kube_own_facts` with the fact groups that a reader needs. */
-export type OwnFacts<Facts> = Record<keyof Pick<Variables, 'kube_own_facts'>, Facts | null>
-
-/** The groups that tasks create with `group_by` or `add_host`, for later plays. */
-export type GroupName =
-  // What a change of the cluster's size does to each host.
-  | `kube_${'join' | 'leave' | 'stay' | 'idle' | 'spare'}`
-  // Switches of `apply`. Each exists if nodes leave, if a working node leaves, or if a failure keeps all nodes.
-  | `kube_${'removes' | 'hands_over' | 'rebuilt' | 'keeps'}`
-  | 'k3s_new_cluster'
-  | 'k3s_found_nodes'
-  // Later plays leave its hosts out.
-  | 'tsplay_skipped'
-
-/** The groups that are read by a fixed name. */
-export type NamedGroups = { readonly [Name in GroupName | 'all']?: Hosts }
-
-export interface Inputs {
-  /** techno-tim's name of cluster_node_ip. */
-  k3s_node_ip: string
+export interface Download {
+  readonly url: string
+  readonly dest: string
+  /** The SHA-256, or the URL of a checksum file. A checksum file itself has none, and is read in each run. */
+  readonly sha256?: string
+  readonly mode?: string
 }

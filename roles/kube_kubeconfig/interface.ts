@@ -1,5 +1,6 @@
-import type { TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
-import type { Kubeconfig } from './lib/kubeconfig.js'
+import type { Kubeconfig } from 'tsplay/roles/lib/access/kubeconfig.js'
+import type { UserRequest } from 'tsplay/roles/lib/access/user/request.js'
+import type { TaskResult, Text } from 'tsplay/roles/lib/cluster/types.js'
 
 export interface Params {
   /** Default: the administrator. */
@@ -9,6 +10,8 @@ export interface Params {
 export interface Results {
   k3s_kubeconfig_new: { kubeconfig: Kubeconfig; context?: string; warning?: Text; via?: true }
   k3s_kubeconfig_now: TaskResult
+
+  k3s_person: UserRequest | null
 }
 
 export interface Variables {

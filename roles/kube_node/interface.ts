@@ -1,4 +1,4 @@
-import type { Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Text } from 'tsplay/roles/lib/cluster/types.js'
 
 export interface Params {
   /** For the user's hooks: why they run. Default: none. */

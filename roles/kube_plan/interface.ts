@@ -1,7 +1,8 @@
-import type { Phase, Request } from 'tsplay/roles/kube_state/lib/request.js'
-import type { Plan } from './lib/plan.js'
-import type { Extras, Recorded, Summary } from './lib/summary.js'
-import type { Turn } from './lib/turns.js'
+import type { Check } from 'tsplay/roles/lib/plan/checks.js'
+import type { Plan } from 'tsplay/roles/lib/plan/plan.js'
+import type { Extras, Recorded, Summary } from 'tsplay/roles/lib/plan/summary.js'
+import type { Turn } from 'tsplay/roles/lib/plan/turns.js'
+import type { Phase, Request } from 'tsplay/roles/lib/state/request.js'
 
 export interface Params {
   kube_request?: Request
@@ -9,6 +10,12 @@ export interface Params {
   /** The steps of this host outside the phases. Default: none. */
   kube_plan_steps?: readonly Recorded[]
   kube_joins: readonly Phase[]
+
+  /** The checks that the play runs. */
+  kube_checks: readonly Check[]
+  kube_failed_check: Check
+  /** Whether the play has waited for the network plugin, if the inventory has one. Default: false. */
+  kube_awaited_plugin?: boolean
 }
 
 export interface Inputs {

@@ -1,9 +1,9 @@
-import type { ResultOf } from 'tsplay/roles/kube_cluster/lib/result.js'
-import type { TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
-import type { Turn } from 'tsplay/roles/kube_plan/lib/turns.js'
-import type { Change } from 'tsplay/roles/kube_state/lib/request.js'
-import type { Checkpoint } from './lib/checkpoint.js'
-import type { RestartReason } from './lib/reasons.js'
+import type { ResultOf } from 'tsplay/roles/lib/cluster/result.js'
+import type { TaskResult } from 'tsplay/roles/lib/cluster/types.js'
+import type { Checkpoint } from 'tsplay/roles/lib/node/checkpoint.js'
+import type { RestartReason } from 'tsplay/roles/lib/node/reasons.js'
+import type { Turn } from 'tsplay/roles/lib/plan/turns.js'
+import type { Change } from 'tsplay/roles/lib/state/request.js'
 import type { kubeCheckpoint } from './library/kube_checkpoint.js'
 
 interface TaskFile {

@@ -1,4 +1,4 @@
-import type { TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { TaskResult } from 'tsplay/roles/lib/cluster/types.js'
 
 export interface Results {
   kube_verify_nodes: TaskResult

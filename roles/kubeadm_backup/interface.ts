@@ -9,4 +9,7 @@ export interface Params {
 
 export interface Results {
   kubeadm_fetched_backup: string
+
+  /** Whether the servers are empty, so that the restore creates a cluster on them first. */
+  kubeadm_rebuilds: boolean
 }

@@ -1,12 +1,14 @@
-import type { Schedule } from 'tsplay/roles/kube_backup/lib/schedule.js'
-import type { Variables as Shared } from 'tsplay/roles/kube_cluster/interface.js'
-import type { ResultOf } from 'tsplay/roles/kube_cluster/lib/result.js'
-import type { Hosts, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Variables as Shared } from 'tsplay/roles/kube_common/interface.js'
+import type { Schedule } from 'tsplay/roles/lib/backup/schedule.js'
+import type { ResultOf } from 'tsplay/roles/lib/cluster/result.js'
+import type { Hosts, Text } from 'tsplay/roles/lib/cluster/types.js'
+import type { ClusterReading } from 'tsplay/roles/lib/kubeadm/adopt/types.js'
+import type { Found } from 'tsplay/roles/lib/kubeadm/found.js'
+import type { PlannedHost } from 'tsplay/roles/lib/kubeadm/plan.js'
+import type { RegistrySettings } from 'tsplay/roles/lib/kubeadm/registries.js'
+import type { NodeSettings, NodeState, Patch } from 'tsplay/roles/lib/kubeadm/types.js'
 import type { kubeadmAddonPlan } from './functions/addons.js'
-import type { Found } from './lib/found.js'
-import type { PlannedHost } from './lib/plan.js'
-import type { RegistrySettings } from './lib/registries.js'
-import type { NodeSettings, NodeState, Patch } from './lib/types.js'
+import type { kubeadmAdoption } from './library/kubeadm_adoption.js'
 import type { kubeadmPlan } from './library/kubeadm_plan.js'
 
 export interface Params {
@@ -23,6 +25,9 @@ export interface Params {
   kubeadm_needs_api?: boolean
   /** The server to ask for the quorum. Default: this host. */
   kubeadm_quorum_host?: Text
+
+  /** Whether the step `nodes` waits for an answer. Default: false. */
+  kubeadm_wait_for_api?: boolean
 }
 
 export interface Inputs {
@@ -36,6 +41,9 @@ export interface Results {
   kubeadm_addon_inputs: Parameters<typeof kubeadmAddonPlan>[2]
   kubeadm_addon_plan: ReturnType<typeof kubeadmAddonPlan>
   kubeadm_plan: ResultOf<typeof kubeadmPlan>
+
+  kubeadm_cluster_reading: ClusterReading
+  kubeadm_adoption: ResultOf<typeof kubeadmAdoption>
 }
 
 export interface Variables {

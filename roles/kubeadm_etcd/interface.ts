@@ -1,4 +1,4 @@
-import type { EtcdPlan, EtcdRequest } from './lib/types.js'
+import type { EtcdPlan, EtcdRequest } from 'tsplay/roles/lib/kubeadm/etcd/types.js'
 
 export interface Params {
   kubeadm_etcd_mode: EtcdRequest['mode']

@@ -1,4 +1,4 @@
-import type { SystemFacts, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { SystemFacts, TaskResult } from 'tsplay/roles/lib/cluster/types.js'
 
 export interface Results {
   node_prep_boot_probe: TaskResult

@@ -1,4 +1,4 @@
-import type { Hosts, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Hosts, TaskResult } from 'tsplay/roles/lib/cluster/types.js'
 
 export interface Params {
   /** Whether tsplay has set up etcd on this host. */

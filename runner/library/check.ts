@@ -22,6 +22,8 @@ export interface Setting {
 export interface RunOutline {
   /** The roles that they use. */
   readonly roles: ReadonlySet<string>
+  /** The modules that their tasks use, also under a condition. */
+  readonly modules: ReadonlySet<string>
   /** Whether the user's own tasks add hosts or groups. */
   readonly changesInventory: boolean
   /** Whether one of them has `configures: true`. Findings with the code `no-effect` are then errors. */
@@ -44,6 +46,8 @@ export interface RunOutline {
   userSets(name: string): boolean
   /** Whether `vars/` of a shipped role overrides it. */
   isInternal(name: string): boolean
+  /** Whether a role has it in the argument spec of an entry point that they use. */
+  takes(name: string): boolean
   /** Whether a role without a condition validates it against its argument spec. */
   validates(name: string): boolean
 }

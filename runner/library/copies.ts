@@ -3,7 +3,7 @@ import { languageIn, markedLanguage } from '../expression/language.js'
 import type { Files } from '../syntax/files.js'
 import { toPlain } from '../syntax/read.js'
 import { parseYaml } from '../syntax/yaml.js'
-import { type Project, projectRoleFolders, rolesIn } from './find.js'
+import { type Project, projectRoleFolders, rolesIn, sharedCode } from './find.js'
 import { shippedFolder } from './shipped-folder.js'
 
 /** The key with which each shipped role and playbook states its version. A copy keeps it. */
@@ -29,13 +29,15 @@ export const isNamesake = (path: string, files: Files): boolean =>
   isListed('shared', path, files) && isAnsibleRole(path, files)
 
 export const isShippedRoleName = (path: string, files: Files): boolean =>
-  files.isDirectory(`${shippedFolder('roles', files)}/${basename(path)}`)
+  basename(path) !== sharedCode && files.isDirectory(`${shippedFolder('roles', files)}/${basename(path)}`)
+
+export const isRemovedRoleName = (path: string, files: Files): boolean => isListed('removed', path, files)
 
 /** Whether a role of the project takes the place of a shipped one, or was meant to. */
 export const isRoleCopy = (path: string, files: Files): boolean =>
   isShippedRoleName(path, files)
     ? !isNamesake(path, files)
-    : isListed('removed', path, files) && !isAnsibleRole(path, files)
+    : isRemovedRoleName(path, files) && !isAnsibleRole(path, files)
 
 /** Returns the directories of the project's copies. */
 export const findRoleCopies = (project: Project): string[] =>

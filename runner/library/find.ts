@@ -57,6 +57,14 @@ export function findProjectCode(project: Project, shipped: string): CodeFile[] {
 export const rolesIn = (folder: string, files: Files): string[] =>
   (files.list(folder) ?? []).filter(({ isDirectory }) => isDirectory).map(({ name }) => name)
 
+/** The directory beside the shipped roles that has their shared TypeScript. */
+export const sharedCode = 'lib'
+
+export const shippedRolesIn = (folder: string, files: Files): string[] =>
+  rolesIn(folder, files)
+    .filter((name) => name !== sharedCode)
+    .sort()
+
 export const findRoleCode = (folder: string, role: string, files: Files): CodeFile[] =>
   kinds.flatMap((kind) => codeIn(`${folder}/${role}`, kind, files, role))
 

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { diskFiles } from '../syntax/files.js'
 import { digestOfFiles } from './digest.js'
-import { type CodeFile, findRoleCode, kinds, rolesIn } from './find.js'
+import { type CodeFile, findRoleCode, kinds, sharedCode, shippedRolesIn } from './find.js'
 
 /** Returns the code files of the shipped roles in a stable order, and the hash of their source. */
 export function findShippedCode(folder: string): {
@@ -10,9 +10,12 @@ export function findShippedCode(folder: string): {
   readonly digest: string
 } {
   const files = diskFiles()
-  const roles = rolesIn(folder, files).sort()
+  const roles = shippedRolesIn(folder, files)
   const found = roles.flatMap((role) => findRoleCode(folder, role, files))
-  return { found: found.sort((a, b) => (a.path < b.path ? -1 : 1)), digest: digestOf(folder, roles) }
+  return {
+    found: found.sort((a, b) => (a.path < b.path ? -1 : 1)),
+    digest: digestOf(folder, roles, [sharedCode]),
+  }
 }
 
 /** Filters out unmodified copies of shipped roles, since compiling them would only reproduce the shipped code. */
@@ -27,8 +30,8 @@ export function withoutUnchanged(found: readonly CodeFile[], shipped: string): r
   return found.filter((file) => !unchanged.some(([role]) => role === file.role))
 }
 
-/** Hashes the names and contents of the files in the code directories of these roles. */
-function digestOf(folder: string, roles: readonly string[]): string {
+/** Hashes the names and contents of the files in the code directories of these roles, and in other directories. */
+function digestOf(folder: string, roles: readonly string[], others: readonly string[] = []): string {
   const directories = roles.flatMap((role) => [...kinds, 'lib'].map((dir) => `${role}/${dir}`))
-  return digestOfFiles(folder, directories, /\.(?:ts|js|mjs|json)$/)
+  return digestOfFiles(folder, [...directories, ...others], /\.(?:ts|js|mjs|json)$/)
 }

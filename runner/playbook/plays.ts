@@ -161,6 +161,8 @@ export interface IncludeSummary {
   /** A synthetic task that represents all included tasks when variable names are checked. */
   readonly task: Task
   readonly changesInventory: boolean
+  /** The modules that its tasks use. */
+  readonly modules: readonly string[]
   /** See `Included.secrets`. */
   readonly secrets: readonly string[]
 }

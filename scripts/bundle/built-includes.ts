@@ -5,6 +5,7 @@ import { parse } from 'yaml'
 import { changesInventory } from '../../runner/engine/run.js'
 import { shippedDigest } from '../../runner/library/digest.js'
 import { namesSetBy, namesUsedBy, tasksOf } from '../../runner/playbook/check/index.js'
+import { specOf } from '../../runner/playbook/check/misspelt.js'
 import {
   type Include,
   includesIn,
@@ -99,6 +100,8 @@ function summarize(include: Include, play: Play, root: string, files: Files): Sh
     changesInventory: changesInventory(include),
     imports: lastOfEach(importsOf(include)),
     sets: joinNames(namesSetBy(tasks)),
+    modules: joinNames(tasks.map(({ action }) => action.module.name)),
+    options: joinNames(tasks.flatMap((task) => Object.keys(specOf(task) ?? {}))),
     defines: joinNames(nonRoleLayers.flatMap(namesIn)),
     uses: joinNames([...used(tasks, nonRoleLayers)].filter((name) => !includeUses.has(name))),
     roles: joinNames([
@@ -133,12 +136,14 @@ const joinNames = (names: Iterable<string>): string => [...new Set(names)].sort(
 
 /** Merges two summaries of the same include, which may be reached from several roles and playbooks. */
 function mergeSummaries(one: ShippedInclude, other: ShippedInclude): ShippedInclude {
-  const mergeNames = (key: 'sets' | 'defines' | 'uses' | 'roles') =>
+  const mergeNames = (key: 'sets' | 'modules' | 'options' | 'defines' | 'uses' | 'roles') =>
     joinNames([one[key], other[key]].flatMap(splitNames))
   return {
     changesInventory: one.changesInventory || other.changesInventory,
     imports: one.imports,
     sets: mergeNames('sets'),
+    modules: mergeNames('modules'),
+    options: mergeNames('options'),
     defines: mergeNames('defines'),
     uses: mergeNames('uses'),
     roles: mergeNames('roles'),
@@ -154,7 +159,6 @@ function summarizeRole(name: string, layers: ReadonlySet<Layer>, root: string): 
   return {
     defines: joinNames(roleLayers.flatMap(namesIn)),
     uses: joinNames(namesUsedBy([], roleLayers, root, diskFiles())),
-    options: joinNames(options.map(([option]) => option)),
     secrets: joinNames(secretsOf(options, true)),
   }
 }

@@ -11,7 +11,7 @@ const read = (path: string): string => readFileSync(new URL(path, repoRoot), 'ut
 /** Returns the names of the shipped roles, except those that only provide modules. */
 export const shippedRoles = (): string[] =>
   readdirSync(new URL('roles/', repoRoot)).filter(
-    (role) => !['kube_modules', 'names.json', 'README.md'].includes(role),
+    (role) => !['lib', 'names.json', 'README.md'].includes(role),
   )
 
 /**

@@ -55,8 +55,8 @@ const unknownName = [
 ]
 
 const nameLists: readonly (readonly [type: RegExp, file: string])[] = [
-  [/'PhaseName\b/, 'roles/kube_state/lib/phase-names.ts'],
-  [/\b(GroupName|NamedGroups)\b/, 'roles/kube_cluster/interface.ts'],
+  [/'PhaseName\b/, 'roles/lib/state/phase-names.ts'],
+  [/\b(GroupName|NamedGroups)\b/, 'roles/kube_common/interface.ts'],
 ]
 
 /** Says what to declare, if that is what the compiler's message is about. */

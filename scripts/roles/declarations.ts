@@ -27,14 +27,18 @@ export const declarationsIn = oncePerFile((file): Declaration[] => {
   const role = roleOf(file.path)
   if (file.path === interfaceOf(role)) return membersOf(file)
   const isSpec = file.path.endsWith('/meta/argument_specs.yaml')
-  const parent = isSpec ? child(yamlOf(file), 'argument_specs', 'main') : stepsOf(file)[0]
-  return entriesOf(child(parent, 'options')).map(({ key, keySpan, value }) => ({
-    name: key,
-    kind: isSpec ? 'setting' : 'option',
-    role,
-    at: placeOf(keySpan),
-    type: isSpec ? typeOf(toPlain(value) as ArgumentOption) : 'any',
-  }))
+  const parents = isSpec
+    ? entriesOf(child(yamlOf(file), 'argument_specs')).map(({ value }) => value)
+    : [stepsOf(file)[0]]
+  return parents
+    .flatMap((parent) => entriesOf(child(parent, 'options')))
+    .map(({ key, keySpan, value }) => ({
+      name: key,
+      kind: isSpec ? 'setting' : 'option',
+      role,
+      at: placeOf(keySpan),
+      type: isSpec ? typeOf(toPlain(value) as ArgumentOption) : 'any',
+    }))
 })
 
 /** Reads an interface.ts. The formatter puts each member on a new line, and indents it by two spaces. */

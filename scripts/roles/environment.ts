@@ -1,7 +1,7 @@
 /** The types of what the engine gives to expressions. Only the generated program imports them. */
 
-import type { UfwRule } from '../../roles/firewall/lib/ufw.js'
-import type { FieldOf, Merged, ResultOf, Status } from '../../roles/kube_cluster/lib/result.js'
+import type { FieldOf, Merged, ResultOf, Status } from '../../roles/lib/cluster/result.js'
+import type { UfwRule } from '../../roles/lib/host/firewall/ufw.js'
 import type { commandText, optionText } from '../../runner/advice.js'
 import type * as addresses from '../../runner/expression/helpers/addresses.js'
 import type * as certificates from '../../runner/expression/helpers/certificates.js'

@@ -53,7 +53,7 @@ export function globalTypes(sources: Sources, { declared }: Names): Map<string, 
   )
   types.set('facts', `${environment}.Facts & { ${groups} }`)
   for (const [name, declarations] of declared) types.set(name, mostExact(declarations).type)
-  // kube_cluster cannot import the fact groups of higher layers.
+  // kube_common cannot import the fact groups of higher layers.
   types.set('kube_own_facts', 'typeof facts')
   return types
 }

@@ -26,8 +26,7 @@ export const layers: readonly Layer[] = [
   {
     name: 'Core',
     purpose: 'Settings, the survey, the plan and the rolling step.',
-    roles:
-      /^kube_(address|backup|ca|checks|cluster|distribution|inventory|modules|node|ownership|plan|rolling|skip|state|survey|volumes)$/,
+    roles: /^kube_(backup|cluster|common|node|plan|rolling)$/,
     uses: [],
   },
   {
@@ -74,23 +73,41 @@ export const includesOf = oncePerFile((file): (Use & { readonly tasks: string })
   }),
 )
 
+/** The directories of roles/lib, lowest first. Each imports only earlier ones. */
+const subjects = [
+  ...['kubernetes', 'cluster', 'address', 'ownership', 'volumes', 'backup', 'inventory', 'state'],
+  ...['node', 'plan', 'host', 'pki', 'access', 'membership', 'objects', 'status', 'k3s', 'kubeadm'],
+]
+
 export function layerProblems(sources: Sources): Problem[] {
   const files = sources.filter(({ path }) => path.startsWith('roles/'))
   const imports = files.flatMap(importsOf)
-  const roleImports = imports.map(({ from, to, at }) => ({ from: roleOf(from), to: roleOf(to), at }))
+  const roleImports = imports
+    .map(({ from, to, at }) => ({ from: roleOf(from), to: roleOf(to), at }))
+    .filter(({ from, to }) => from !== to && from !== 'lib' && to !== 'lib')
   const includes = files.flatMap(includesOf)
-  const uses = [...roleImports, ...includes]
   return [
-    ...uses.filter(isRestricted).flatMap(layerProblem),
+    ...[...roleImports, ...includes.filter((use) => !isDispatch(use))].flatMap(layerProblem),
+    ...imports.flatMap(subjectProblem),
     ...cyclesIn(imports, 'files import'),
-    ...cyclesIn(roleImports.filter(isRestricted), 'roles import'),
-    ...cyclesIn(includes.filter(isRestricted), 'roles include'),
+    ...cyclesIn(roleImports, 'roles import'),
   ]
 }
 
-function isRestricted(use: Use): boolean {
-  const isDispatch = use.from === 'kube_distribution' && /^(k3s|kubeadm)_/.test(use.to)
-  return use.from !== use.to && !isDispatch
+/** A shared role reaches a distribution through its steps, and kube_cluster loads its variables. */
+const isDispatch = ({ from, to, tasks }: Use & { readonly tasks: string }): boolean =>
+  /^kube_/.test(from) &&
+  /^(k3s|kubeadm)_cluster$/.test(to) &&
+  (tasks.startsWith('steps/') || from === 'kube_cluster')
+
+function subjectProblem({ from, to, at }: Use): Problem[] {
+  const [user, used] = [from, to].map((path) => /^roles\/lib\/(\w+)/.exec(path)?.[1])
+  const isForeign = /^(k3s|kubeadm)$/.test(used ?? '') && !(user ?? roleOf(from)).startsWith(used!)
+  const isUpward =
+    user !== undefined && !(subjects.includes(used!) && subjects.indexOf(used!) <= subjects.indexOf(user))
+  return isForeign || isUpward
+    ? [{ at, message: `${from} may not import ${to}: see subjects in scripts/roles/layers.ts` }]
+    : []
 }
 
 function layerProblem({ from, to, at }: Use): Problem[] {
@@ -98,7 +115,7 @@ function layerProblem({ from, to, at }: Use): Problem[] {
   if (!user || !used)
     return [{ at, message: `add ${user ? to : from} to a layer in scripts/roles/layers.ts` }]
   if (user === used || user.uses.includes(used.name)) return []
-  const advice = 'Move what both need to a lower layer, or add a step to kube_distribution'
+  const advice = 'Move what both need to a lower layer, or add a step to both distributions'
   return [{ at, message: `${from} (${user.name}) may not use ${to} (${used.name}). ${advice}` }]
 }
 

@@ -78,7 +78,7 @@ function declarationProblem(declaration: Declaration, values: readonly Value[]):
     return `the optional parameter '${name}' needs a value in defaults/, or a comment with "Default: …"`
   }
   // The steps of a distribution set the results of the dispatch.
-  const owners = role === 'kube_distribution' ? ['k3s_distribution', 'kubeadm_distribution'] : [role]
+  const owners = role === 'kube_cluster' ? [role, 'k3s_cluster', 'kubeadm_cluster'] : [role]
   if (values.some((value) => owners.includes(setterOf(value)))) return undefined
   return `${role} declares '${name}', but does not set it. Rename it here and in its readers, too`
 }

@@ -28,7 +28,8 @@ export function readerProblems(sources: Sources): Problem[] {
   const problems: Problem[] = []
   for (const file of sources) {
     const reader = roleOf(file.path)
-    if (!file.path.endsWith('.ts')) continue
+    // The shared code defines the types that the interfaces name.
+    if (!file.path.endsWith('.ts') || reader === 'lib') continue
     for (const start of hostTypesIn(file.text))
       for (const { 1: name = '', index } of enclosed(file.text, start).matchAll(/\b(\w+_\w+)\??:/g)) {
         const declarations = declared.get(name) ?? []

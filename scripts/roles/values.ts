@@ -88,7 +88,7 @@ function valuesOfStep(step: Node): Value[] {
   ]
 }
 
-export const groupNames = importOf('roles/kube_cluster/interface.ts')
+export const groupNames = importOf('roles/kube_common/interface.ts')
 
 /** The types of the arguments that name a group, by module. A list has groups of the user's inventory. */
 const groupArguments: Readonly<Record<string, Readonly<Record<string, string>>>> = {

@@ -59,7 +59,7 @@ tsplay -i inventory.yaml cluster.yaml -e airgap_dir="$HOME/k3s"`)
 
 it('compiles the copy of a role', async () => {
   const output = await run(`mkdir roles; cp -r .local/lib/tsplay/roles/kube_status roles/
-sed -i "s/'VERSION'/'COPIED'/" roles/kube_status/lib/status-text.ts
+sed -i "s/'VERSION'/'COPIED'/" roles/lib/status/status-text.ts
 tsplay -i inventory.yaml status.yaml`)
   expect(output).toMatch(/STATUS +COPIED/)
 })

@@ -1,4 +1,4 @@
-import { readIdentity } from '../../roles/kube_cluster/lib/identity.js'
+import { readIdentity } from '../../roles/lib/cluster/identity.js'
 import { issue } from '../lab/k3s/src/pki/issue.js'
 
 const base64 = (text: string): string => Buffer.from(text).toString('base64')

@@ -15,7 +15,7 @@ it('reports the faults of expressions at their lines', () => {
   const sources = sourcesOf({
     'roles/a/vars/main.yaml': 'a_private: 1\n',
     // The compiler reads the real file, whose function reads a setting that no role declares here.
-    'roles/kube_dns/functions/dns.ts': 'export const kubeScalesDns',
+    'roles/kube_addons/functions/dns.ts': 'export const kubeScalesDns',
     'roles/b/tasks/main.yaml': `- command: id <%= item.user %>
   loop: [{ user: root }]
   register: b_ids
@@ -52,7 +52,7 @@ it('reports a misspelled field after a lookup, and in a result that a module for
 
 it('reports a misspelled phase or group where it is set, and where it is read', () => {
   const sources = sourcesOf({
-    'roles/kube_state/interface.ts': 'export interface Params {\n  kube_phase?: PhaseName\n}',
+    'roles/kube_common/interface.ts': 'export interface Params {\n  kube_phase?: PhaseName\n}',
     'playbooks/p.yaml': `- vars: { kube_phase: k3s-snapshot, pass: 1 }
 - vars: { kube_phase: k3s-snapshots }
 - vars: { kube_phase: 'encryption-<%= pass %>' }
@@ -72,7 +72,7 @@ it('reports a misspelled phase or group where it is set, and where it is read', 
     [2, 4, 5, 7, 9, 10, 12].map((line) => `playbooks/p.yaml:${line}`),
   )
   expect(problems[0]!.message).toMatch(/"k3s-snapshots".*add it in roles\/kube_state\/lib\/phase-names.ts/)
-  expect(problems[3]!.message).toMatch(/"kube_keep".*add it in roles\/kube_cluster\/interface.ts/)
+  expect(problems[3]!.message).toMatch(/"kube_keep".*add it in roles\/kube_common\/interface.ts/)
 })
 
 it('reports declarations and definitions that do not match', () => {
@@ -107,7 +107,8 @@ it('reports a use of a higher layer, and a cycle of three roles', () => {
   const importing = (role: string) => `import type { T } from 'tsplay/roles/${role}/lib/types.js'`
   const sources = sourcesOf({
     'roles/firewall/tasks/main.yaml': '- block:\n    - include_role: { name: k3s_a }\n',
-    'roles/kube_distribution/tasks/check.yaml': '- include_role: { name: k3s_distribution }\n',
+    'roles/kube_cluster/tasks/steps/check.yaml':
+      '- include_role: { name: k3s_cluster, tasks_from: steps/check }\n',
     'roles/k3s_a/lib/a.ts': importing('k3s_b'),
     'roles/k3s_b/lib/b.ts': importing('k3s_c'),
     'roles/k3s_c/lib/c.ts': importing('k3s_a'),
@@ -115,6 +116,21 @@ it('reports a use of a higher layer, and a cycle of three roles', () => {
   expect(linesOf(layerProblems(sources)).filter((line) => line.startsWith('roles/'))).toEqual(
     containing('main.yaml:2: firewall (Host) may not use k3s_a', 'k3s_a → k3s_b → k3s_c → k3s_a'),
   )
+})
+
+it.each([
+  ['roles/lib/cluster/a.ts', '../plan/b.js', 1],
+  ['roles/lib/plan/a.ts', '../cluster/b.js', 0],
+  ['roles/lib/plan/a.ts', 'tsplay/roles/kube_plan/interface.js', 1],
+  ['roles/lib/kubeadm/a.ts', '../k3s/b.js', 1],
+  ['roles/kube_plan/functions/a.ts', 'tsplay/roles/lib/k3s/b.js', 1],
+  ['roles/k3s_agent/functions/a.ts', 'tsplay/roles/lib/k3s/b.js', 0],
+])('checks the import in %s of %s', (path, imported, count) => {
+  expect(
+    layerProblems(sourcesOf({ [path]: `import { b } from '${imported}'` })).filter(({ at }) =>
+      at.startsWith(path),
+    ),
+  ).toHaveLength(count)
 })
 
 it('reports a reader that states the type of a value of another role', () => {

@@ -8,7 +8,7 @@
   gather_timeout: <%= cluster_facts_timeout %>
   roles: [k3s_cluster]
   tasks:
-    - include_role: { name: kube_survey, tasks_from: require-answer }
+    - include_role: { name: kube_cluster, tasks_from: survey/require-answer }
 
     - include_role: { name: kube_node }
       vars: { kube_nodes_are_current: true }

@@ -9,6 +9,6 @@
   tasks:
     - import_role: { name: k3s_cluster, tasks_from: check-inventory }
 
-    - import_role: { name: k3s_binary, tasks_from: offered }
+    - import_role: { name: k3s_service, tasks_from: binary/offered }
       vars: { k3s_release_asked: <%= k3s_version %> }
       when: airgap_dir !== null && k3s_version !== null

@@ -13,7 +13,7 @@
     - include_role: { name: k3s_agent, tasks_from: compare }
       when: "!kube_is_server"
 
-    - include_role: { name: kube_traefik }
+    - include_role: { name: kube_addons, tasks_from: traefik }
       when: inventory_hostname === ansible_play_hosts[0]
 
     - import_role: { name: k3s_upgrade, tasks_from: plan }
@@ -74,17 +74,17 @@
     - import_role: { name: kube_node }
       vars: { kube_nodes_are_current: <%= !kubeHasSteps(kube_plan) %> }
 
-    - import_role: { name: kube_checks }
+    - import_role: { name: kube_plan, tasks_from: checks }
 
-    - include_role: { name: kube_traefik, tasks_from: hand-over }
+    - include_role: { name: kube_addons, tasks_from: traefik/hand-over }
       when: inventory_hostname === k3s_manifest_host && !ansible_check_mode
 
-    - include_role: { name: kube_network_check }
+    - include_role: { name: kube_verify, tasks_from: network }
       when: kube_checks_network && k3s_checks_network_early
 
     - include_role: { name: kube_addons, tasks_from: asked }
 
-    - include_role: { name: kube_traefik, tasks_from: result }
+    - include_role: { name: kube_addons, tasks_from: traefik/result }
       when: inventory_hostname === ansible_play_hosts[0] && !ansible_check_mode
 
     - include_role: { name: k3s_cluster, tasks_from: network-plugin }
@@ -92,15 +92,15 @@
 
     - import_role: { name: firewall, tasks_from: after-addons }
 
-    - include_role: { name: kube_skip, tasks_from: unmark }
+    - include_role: { name: kube_cluster, tasks_from: skip/unmark }
       when: kube_known_node?.labels?.['tsplay.dev/skipped'] !== undefined
 
-    - import_role: { name: kube_checks, tasks_from: wait }
+    - import_role: { name: kube_plan, tasks_from: checks/wait }
 
-    - include_role: { name: kube_network_check }
+    - include_role: { name: kube_verify, tasks_from: network }
       when: kube_checks_network && !k3s_checks_network_early
 
-    - import_role: { name: kube_checks, tasks_from: finish }
+    - import_role: { name: kube_plan, tasks_from: checks/finish }
 
     - include_role: { name: kube_plan, tasks_from: access }
       when: k3s_is_first_server && facts.k3s.role === null && !ansible_check_mode

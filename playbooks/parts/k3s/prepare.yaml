@@ -9,10 +9,13 @@
   any_errors_fatal: true
   vars: { cgroup_driver_postpones: true }
   pre_tasks:
-    - include_role: { name: k3s_binary, tasks_from: files }
+    - include_role: { name: k3s_service, tasks_from: binary/files }
       when: airgap_dir !== null && k3s_version !== null
-  roles: [preflight, k3s_upgrade, node_prep, container_runtime, cgroup_driver, firewall, k3s_binary]
+  roles: [preflight, k3s_upgrade, node_prep, container_runtime, cgroup_driver, firewall]
   tasks:
+    - import_role: { name: k3s_service, tasks_from: binary }
+      vars: { tsplay_topic: release }
+
     - include_role: { name: k3s_cluster, tasks_from: check-keys }
       when: k3s_new_keys.length > 0
 
@@ -23,7 +26,7 @@
     - include_role: { name: k3s_cluster, tasks_from: start-together }
       when: kube_is_server && k3s_majority_stopped
 
-    - include_role: { name: k3s_binary, tasks_from: unpack }
+    - include_role: { name: k3s_service, tasks_from: binary/unpack }
       when: k3s_starts_early
 
     - name: Select the nodes of a new cluster

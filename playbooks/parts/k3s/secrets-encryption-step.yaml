@@ -8,7 +8,7 @@
   become: true
   any_errors_fatal: true
   tasks:
-    - import_role: { name: k3s_secrets_encryption, tasks_from: begin }
+    - import_role: { name: k3s_credentials, tasks_from: encryption/begin }
 
 - name: Restart the servers, one at a time
   vars: { kube_phase: 'encryption-<%= k3s_encryption_pass %>' }
@@ -17,4 +17,4 @@
   become: true
   any_errors_fatal: true
   tasks:
-    - import_role: { name: k3s_secrets_encryption, tasks_from: reread }
+    - import_role: { name: k3s_credentials, tasks_from: encryption/reread }

@@ -24,13 +24,16 @@
         that: (vars.k3s_version ?? vars.k3s_channel ?? null) !== null
         fail_msg: k3s_version is not set
         remedies:
-          - { text: "Set the new version, or k3s_channel, in the inventory", lines: ["k3s_version: v1.37.1+k3s1"] }
+          - { text: "Set the new version, or k3s_channel, in the inventory", lines: ["k3s_version: v1.37.2+k3s1"] }
 
     # Unlike other commands, an upgrade fails without its channel.
     - include_role: { name: k3s_cluster, tasks_from: channel }
       when: vars.k3s_channel_is_down === true
-  roles: [k3s_upgrade, k3s_binary]
+  roles: [k3s_upgrade]
   tasks:
+    - import_role: { name: k3s_service, tasks_from: binary }
+      vars: { tsplay_topic: release }
+
     - include_role: { name: k3s_upgrade, tasks_from: settings }
       when: vars.k3s_needed_kubelet_args?.length > 0
 
@@ -43,7 +46,7 @@
     - import_role: { name: k3s_service, tasks_from: compare }
       vars: { k3s_keeps_files: true }
 
-    - include_role: { name: kube_traefik }
+    - include_role: { name: kube_addons, tasks_from: traefik }
       vars: { kube_traefik_applies: false }
       when: inventory_hostname === ansible_play_hosts[0]
 
@@ -83,6 +86,6 @@
     - include_role: { name: kube_node }
       vars: { kube_wanted_labels: {}, cluster_node_taints: null, kube_origin: null }
 
-    - include_role: { name: kube_traefik, tasks_from: result }
+    - include_role: { name: kube_addons, tasks_from: traefik/result }
       vars: { kube_traefik_applies: false }
       when: inventory_hostname === ansible_play_hosts[0] && !ansible_check_mode

@@ -9,7 +9,7 @@
   gather_subset: [min]
   roles: [k3s_cluster]
   tasks:
-    - include_role: { name: kube_survey, tasks_from: require-answer }
+    - include_role: { name: kube_cluster, tasks_from: survey/require-answer }
       # The tasks below run on a server of this run, so the answers of other servers do not count.
       vars: { kube_answer_needed: ', so the network cannot be tested', kube_outside_info: null }
 

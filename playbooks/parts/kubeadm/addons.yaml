@@ -6,16 +6,16 @@
   hosts: <%= kubeadm_hosts %>
   become: true
   gather_timeout: <%= cluster_facts_timeout %>
-  roles: [kube_distribution]
+  roles: [kube_cluster]
   vars: { kube_checks: [ready, dns] }
   tasks:
     - include_role: { name: kubeadm_cluster, tasks_from: require-adopted }
 
-    - include_role: { name: kube_survey, tasks_from: require-answer }
+    - include_role: { name: kube_cluster, tasks_from: survey/require-answer }
 
-    - import_role: { name: kube_checks }
+    - import_role: { name: kube_plan, tasks_from: checks }
 
-    - include_role: { name: kubeadm_addons }
+    - include_role: { name: kubeadm_node, tasks_from: addons }
       vars: { kubeadm_prunes: true }
 
-    - import_role: { name: kube_checks, tasks_from: finish }
+    - import_role: { name: kube_plan, tasks_from: checks/finish }

@@ -18,7 +18,7 @@
   gather_timeout: <%= cluster_facts_timeout %>
   roles: [kubeadm_cluster]
   tasks:
-    - include_role: { name: kube_survey, tasks_from: require-answer }
+    - include_role: { name: kube_cluster, tasks_from: survey/require-answer }
 
     - include_role: { name: kubeadm_backup }
       when: inventory_hostname === kubeadm_api_host

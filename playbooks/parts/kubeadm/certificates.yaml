@@ -32,12 +32,12 @@
   gather_timeout: <%= cluster_facts_timeout %>
   roles: [kubeadm_cluster]
   tasks:
-    - include_role: { name: kubeadm_certificates }
+    - include_role: { name: kubeadm_node, tasks_from: certificates }
 
-    - include_role: { name: kubeadm_certificates, tasks_from: table }
+    - include_role: { name: kubeadm_node, tasks_from: certificates/table }
       when: "!toBool(vars.rotate ?? false)"
 
-    - include_role: { name: kubeadm_certificates, tasks_from: plan }
+    - include_role: { name: kubeadm_node, tasks_from: certificates/plan }
       when: toBool(vars.rotate ?? false)
 
 - name: Replace the expired certificates of kubelets
@@ -47,7 +47,7 @@
   any_errors_fatal: true
   roles: [kubeadm_cluster]
   tasks:
-    - include_role: { name: kubeadm_certificates, tasks_from: kubelet }
+    - include_role: { name: kubeadm_node, tasks_from: certificates/kubelet }
 
 - name: Renew the certificates
   vars: { kube_phase: kubeadm-certificates }
@@ -57,4 +57,4 @@
   any_errors_fatal: true
   roles: [kubeadm_cluster]
   tasks:
-    - include_role: { name: kubeadm_certificates, tasks_from: renew }
+    - include_role: { name: kubeadm_node, tasks_from: certificates/renew }

@@ -10,6 +10,6 @@
   tasks:
     - include_role: { name: kubeadm_cluster, tasks_from: check-inventory }
 
-    - include_role: { name: kubeadm_install, tasks_from: offered }
+    - include_role: { name: kubeadm_node, tasks_from: install/offered }
 
     - include_role: { name: kube_node, tasks_from: check }

@@ -20,12 +20,12 @@
   hosts: <%= kubeadm_hosts %>
   become: true
   gather_facts: false
-  roles: [kube_distribution]
+  roles: [kube_cluster]
   vars: { kube_checks: [ready, dns, network], kube_awaited_plugin: true }
   tasks:
-    - import_role: { name: kube_checks }
+    - import_role: { name: kube_plan, tasks_from: checks }
 
-    - include_role: { name: kubeadm_addons }
+    - include_role: { name: kubeadm_node, tasks_from: addons }
       vars: { kube_nodes_are_current: <%= !kubeHasSteps(kube_plan) %> }
 
     - include_role: { name: kube_kubeconfig }
@@ -33,15 +33,15 @@
 
     - import_role: { name: firewall, tasks_from: after-addons }
 
-    - include_role: { name: kube_skip, tasks_from: unmark }
+    - include_role: { name: kube_cluster, tasks_from: skip/unmark }
       when: kube_known_node?.labels?.['tsplay.dev/skipped'] !== undefined
 
-    - import_role: { name: kube_checks, tasks_from: wait }
+    - import_role: { name: kube_plan, tasks_from: checks/wait }
 
-    - include_role: { name: kube_network_check }
+    - include_role: { name: kube_verify, tasks_from: network }
       when: kube_checks_network
 
-    - import_role: { name: kube_checks, tasks_from: finish }
+    - import_role: { name: kube_plan, tasks_from: checks/finish }
 
     - include_role: { name: kube_plan, tasks_from: access }
       when: kubeadm_plan.init.includes(inventory_hostname) && !ansible_check_mode

@@ -14,7 +14,7 @@
   hosts: <%= kubeadm_hosts %>
   become: true
   gather_timeout: <%= cluster_facts_timeout %>
-  roles: [kube_distribution]
+  roles: [kube_cluster]
   tasks:
     - import_role: { name: preflight }
       vars: { cgroup_driver_rolls: true }

@@ -17,7 +17,7 @@
   become: true
   gather_timeout: <%= cluster_facts_timeout %>
   any_errors_fatal: true
-  roles: [kube_distribution]
+  roles: [kube_cluster]
   tasks:
     - import_role: { name: preflight }
       vars: { cgroup_driver_rolls: true }
@@ -29,12 +29,12 @@
   become: true
   gather_facts: false
   any_errors_fatal: true
-  roles: [kube_distribution]
+  roles: [kube_cluster]
   tasks:
     - meta: end_host
       when: kubeadm_mode === 'upgrade' && !kubeadm_is_joined
 
-    - include_role: { name: kubeadm_adopt }
+    - include_role: { name: kubeadm_cluster, tasks_from: adopt }
       when: facts.kubeadm.foreign
 
     - include_role: { name: node_prep }
@@ -46,6 +46,6 @@
     - import_role: { name: firewall }
       when: kubeadm_mode === 'cluster'
 
-    - include_role: { name: kubeadm_install }
+    - include_role: { name: kubeadm_node, tasks_from: install }
 
     - include_role: { name: kubeadm_node }

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
-- part: Creates a cluster on empty servers, because a static pod unpacks the snapshot. kubeadm_restore has selected them.
+- part: Creates a cluster on empty servers, because a static pod unpacks the snapshot. restore.yaml has selected them.
   tsplay_version: 0.9.0-dev
 
 - import_playbook: prepare.yaml
@@ -32,4 +32,5 @@
   vars: { kube_configures: false }
   pre_tasks:
     - import_role: { name: kube_plan, tasks_from: keep }
-  roles: [kube_survey]
+  tasks:
+    - import_role: { name: kube_cluster, tasks_from: survey }

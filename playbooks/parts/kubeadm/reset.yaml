@@ -25,7 +25,7 @@
   gather_facts: false
   roles: [kubeadm_cluster]
   tasks:
-    - include_role: { name: kubeadm_reset }
+    - include_role: { name: kubeadm_node, tasks_from: reset }
 
     - include_role: { name: kubeadm_backup, tasks_from: reset }
 

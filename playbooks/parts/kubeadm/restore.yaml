@@ -19,7 +19,7 @@
   tasks:
     - include_role: { name: kubeadm_cluster, tasks_from: check-inventory }
 
-    - include_role: { name: kubeadm_restore, tasks_from: check, apply: { run_once: true } }
+    - include_role: { name: kubeadm_backup, tasks_from: restore/check, apply: { run_once: true } }
 
     - name: Select the servers to set up first
       group_by: { key: kube_rebuilt }
@@ -34,7 +34,7 @@
   any_errors_fatal: true
   roles: [kubeadm_cluster]
   tasks:
-    - include_role: { name: kubeadm_restore }
+    - include_role: { name: kubeadm_backup, tasks_from: restore }
 
 - name: Unpack the snapshot on the etcd hosts
   vars: { tsplay_topic: step }
@@ -54,7 +54,7 @@
   any_errors_fatal: true
   roles: [kubeadm_cluster]
   tasks:
-    - include_role: { name: kubeadm_restore, tasks_from: stop }
+    - include_role: { name: kubeadm_backup, tasks_from: restore/stop }
 
 - name: Restore the etcd hosts
   hosts: <%= kubeadm_etcd_hosts %>
@@ -73,7 +73,7 @@
   any_errors_fatal: true
   roles: [kubeadm_cluster]
   tasks:
-    - include_role: { name: kubeadm_restore, tasks_from: servers }
+    - include_role: { name: kubeadm_backup, tasks_from: restore/servers }
 
 - name: Start the agents
   vars: { kube_phase: restore-start, tsplay_topic: step }
@@ -85,7 +85,7 @@
     - meta: end_host
       when: "!facts.kubeadm.state.joined"
 
-    - include_role: { name: kubeadm_restore, tasks_from: agents }
+    - include_role: { name: kubeadm_backup, tasks_from: restore/agents }
 
 - name: Finish the restore
   hosts: <%= kubeadm_hosts %>
@@ -96,4 +96,4 @@
     - meta: end_host
       when: "!facts.kubeadm.state.joined"
 
-    - include_role: { name: kubeadm_restore, tasks_from: finish }
+    - include_role: { name: kubeadm_backup, tasks_from: restore/finish }

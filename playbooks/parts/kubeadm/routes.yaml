@@ -10,4 +10,4 @@
   vars: { kubeadm_selected: <%= kube_joining %> }
   roles: [kubeadm_cluster]
   tasks:
-    - include_role: { name: kubeadm_addons, tasks_from: network }
+    - include_role: { name: kubeadm_node, tasks_from: addons/network }

@@ -8,7 +8,7 @@
   gather_facts: false
   roles: [kubeadm_cluster]
   tasks:
-    - include_role: { name: kubeadm_install }
+    - include_role: { name: kubeadm_node, tasks_from: install }
 
     - include_role: { name: kubeadm_node }
 

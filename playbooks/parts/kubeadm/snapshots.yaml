@@ -7,4 +7,4 @@
   become: true
   roles: [kubeadm_cluster]
   tasks:
-    - include_role: { name: kubeadm_backup, tasks_from: list.yaml }
+    - include_role: { name: kubeadm_backup, tasks_from: list }

@@ -8,7 +8,7 @@
   gather_facts: false
   roles: [kubeadm_cluster]
   tasks:
-    - include_role: { name: kube_survey, tasks_from: require-answer }
+    - include_role: { name: kube_cluster, tasks_from: survey/require-answer }
 
     - include_role: { name: kube_verify }
       when: inventory_hostname === kubeadm_api_host

@@ -7,6 +7,6 @@
   become: true
   gather_facts: false
   any_errors_fatal: true
-  roles: [kube_distribution]
+  roles: [kube_cluster]
   tasks:
     - include_role: { name: api_vip }

@@ -6,6 +6,6 @@
   hosts: "<%= kubeScalesDns(kube_servers, hostvars) ? kube_hosts : [] %>"
   become: true
   gather_facts: false
-  roles: [kube_distribution]
+  roles: [kube_cluster]
   tasks:
-    - include_role: { name: kube_dns }
+    - include_role: { name: kube_addons, tasks_from: dns }

@@ -6,6 +6,6 @@
   hosts: "<%= ansible_check_mode ? kube_hosts : [] %>"
   become: true
   gather_facts: false
-  roles: [kube_distribution]
+  roles: [kube_cluster]
   tasks:
-    - include_role: { name: kube_expiry }
+    - include_role: { name: kube_cluster, tasks_from: expiry }

@@ -15,7 +15,7 @@
   become: true
   gather_facts: false
   tasks:
-    - import_role: { name: kube_distribution, tasks_from: update-server-url }
+    - import_role: { name: kube_cluster, tasks_from: steps/update-server-url }
       when: kube_removal.leave.some(node => node.server)
 
 - name: Remove the nodes from the cluster

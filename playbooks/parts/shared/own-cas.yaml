@@ -7,8 +7,8 @@
   become: true
   gather_facts: false
   any_errors_fatal: true
-  roles: [kube_distribution]
+  roles: [kube_cluster]
   tasks:
-    - include_role: { name: kube_ca, tasks_from: check }
+    - include_role: { name: kube_cluster, tasks_from: ca/check }
 
-    - include_role: { name: kube_ca, tasks_from: compare }
+    - include_role: { name: kube_cluster, tasks_from: ca/compare }

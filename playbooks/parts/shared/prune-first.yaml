@@ -7,8 +7,9 @@
   become: true
   gather_facts: false
   any_errors_fatal: true
-  roles: [kube_prune]
   tasks:
+    - import_role: { name: kube_remove, tasks_from: prune }
+
     - name: Set the options
       set_fact: { kube_applies: true, cluster_remove_force: <%= toBool(vars.force ?? false) %> }
 
@@ -17,7 +18,7 @@
       loop: <%= kubePruneGroups(kube_hands_over, kube_dead_nodes) %>
       run_once: true
 
-    - include_role: { name: kube_prune, tasks_from: recall }
+    - include_role: { name: kube_remove, tasks_from: prune/recall }
       when: kube_hands_over
 
 - name: Prepare the working nodes that leave
@@ -25,9 +26,10 @@
   become: true
   gather_facts: false
   any_errors_fatal: true
-  roles: [kube_survey]
   tasks:
-    - import_role: { name: kube_prune, tasks_from: handover }
+    - import_role: { name: kube_cluster, tasks_from: survey }
+
+    - import_role: { name: kube_remove, tasks_from: prune/handover }
 
 - name: Plan the removal of the nodes that are down
   hosts: <%= kube_removers %>
@@ -35,7 +37,7 @@
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - import_role: { name: kube_prune, tasks_from: first }
+    - import_role: { name: kube_remove, tasks_from: prune/first }
 
 - import_playbook: removal.yaml
 
@@ -45,7 +47,7 @@
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - import_role: { name: kube_survey, tasks_from: api }
+    - import_role: { name: kube_cluster, tasks_from: survey/api }
 
     - name: Assume the removals in check mode
       set_fact: { kube_assumed_gone: <%= kube_removed_nodes.map(node => node.name) %> }

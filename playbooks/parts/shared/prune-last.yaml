@@ -25,7 +25,7 @@
 
     - import_role: { name: kube_plan, tasks_from: keep }
 
-    - import_role: { name: kube_prune, tasks_from: recall }
+    - import_role: { name: kube_remove, tasks_from: prune/recall }
 
     - name: Select the next plays
       group_by: { key: kube_removes }
@@ -37,9 +37,10 @@
   gather_facts: false
   any_errors_fatal: true
   vars: { kube_configures: false }
-  roles: [kube_survey]
   tasks:
-    - import_role: { name: kube_prune, tasks_from: last }
+    - import_role: { name: kube_cluster, tasks_from: survey }
+
+    - import_role: { name: kube_remove, tasks_from: prune/last }
 
 - import_playbook: removal.yaml
   when: "!groups.kube_keeps"

@@ -6,8 +6,8 @@
   hosts: <%= kubeRestrictedHosts(groups.all, hostvars) %>
   become: true
   gather_facts: false
-  roles: [kube_distribution]
+  roles: [kube_cluster]
   tasks:
-    - include_role: { name: kube_survey, tasks_from: api }
+    - include_role: { name: kube_cluster, tasks_from: survey/api }
 
     - import_role: { name: firewall, tasks_from: after-restore }

@@ -8,11 +8,11 @@
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    # surplusHosts in kube_remove/lib/pool-sizes.ts picks those that leave.
+    # surplusHosts in lib/membership/pool-sizes.ts picks those that leave.
     - name: Choose the hosts that join and leave
-      import_role: { name: kube_scale }
+      import_role: { name: kube_remove, tasks_from: scale }
 
-    - import_role: { name: kube_ownership, tasks_from: require }
+    - import_role: { name: kube_cluster, tasks_from: ownership/require }
       when: "['join', 'stay', 'leave'].includes(kube_scale.action[inventory_hostname])"
 
     - import_role: { name: kube_remove, tasks_from: plan }

@@ -10,13 +10,13 @@
   # Only the joining hosts have the plan of the joins.
   vars: { kube_joined: <%= kube_joining %>, kube_checks: [ready, network] }
   tasks:
-    - import_role: { name: kube_scale, tasks_from: labels }
+    - import_role: { name: kube_remove, tasks_from: scale/labels }
 
-    - import_role: { name: kube_checks }
+    - import_role: { name: kube_plan, tasks_from: checks }
 
-    - import_role: { name: kube_checks, tasks_from: wait }
+    - import_role: { name: kube_plan, tasks_from: checks/wait }
 
-    - include_role: { name: kube_network_check }
+    - include_role: { name: kube_verify, tasks_from: network }
       when: kube_checks_network
 
-    - import_role: { name: kube_checks, tasks_from: finish }
+    - import_role: { name: kube_plan, tasks_from: checks/finish }

@@ -7,4 +7,4 @@
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - import_role: { name: kube_scale, tasks_from: check-pool }
+    - import_role: { name: kube_remove, tasks_from: scale/check-pool }

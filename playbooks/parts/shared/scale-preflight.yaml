@@ -2,12 +2,12 @@
 - part: Checks the hosts that join.
   tsplay_version: 0.9.0-dev
 
-# The plan has grouped the hosts. kube_cluster/vars/main/main.yaml derives kube_joining, kube_staying and the other lists from the groups.
+# The plan has grouped the hosts. kube_common/vars/main/main.yaml derives kube_joining, kube_staying and the other lists from the groups.
 # This play only gathers facts. A host that does not answer fails here, and not in a later play that would stop the others too.
 - name: Drop the unreachable hosts
   hosts: <%= [...kube_checked_nodes, ...kube_staying.filter(host => hostvars[host].kube_scale?.down?.includes(host))] %>
   become: true
-  roles: [kube_distribution]
+  roles: [kube_cluster]
 
 - name: Check the joining hosts
   hosts: <%= kube_checked_nodes %>

@@ -14,4 +14,4 @@
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - import_role: { name: kube_scale, tasks_from: find-leftovers }
+    - import_role: { name: kube_remove, tasks_from: scale/find-leftovers }

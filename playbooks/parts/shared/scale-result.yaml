@@ -8,5 +8,5 @@
   gather_facts: false
   tasks:
     - import_role: { name: kube_remove, tasks_from: query-nodes }
-    - import_role: { name: kube_scale, tasks_from: report }
+    - import_role: { name: kube_remove, tasks_from: scale/report }
     - import_role: { name: kube_remove, tasks_from: check-removed }

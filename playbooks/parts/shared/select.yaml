@@ -6,4 +6,5 @@
   hosts: "<%= vars.cluster_named_nodes === undefined ? [] : [...kube_hosts, ...toBool(vars.with_etcd ?? false) ? kube_etcd_hosts : []] %>"
   gather_facts: false
   any_errors_fatal: true
-  roles: [kube_select]
+  tasks:
+    - import_role: { name: kube_cluster, tasks_from: select }

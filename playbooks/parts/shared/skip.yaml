@@ -6,12 +6,13 @@
   hosts: "<%= kubeSilentHosts(kube_agents, hostvars).length > 0 ? kube_hosts : [] %>"
   gather_facts: false
   any_errors_fatal: true
-  roles: [kube_skip]
+  tasks:
+    - import_role: { name: kube_cluster, tasks_from: skip }
 
 - name: Handle the servers that do not answer
   hosts: <%= kubeSilentHosts(kube_servers, hostvars) %>
   gather_facts: false
-  roles: [kube_distribution]
+  roles: [kube_cluster]
   tasks:
     # The first task that needs the host shows it.
     - name: Store the remedy for the server

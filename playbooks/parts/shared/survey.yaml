@@ -13,8 +13,9 @@
   any_errors_fatal: true
   vars:
     kube_refused: "<%= vars.kube_refuses ?? 'all' %>"
-  roles: [kube_survey]
   tasks:
+    - import_role: { name: kube_cluster, tasks_from: survey }
+
     - name: Keep earlier backups and kubeconfigs out of git
       kube_ignore_earlier_keys: {}
       run_once: true
@@ -23,8 +24,8 @@
     - include_role: { name: kube_remove, tasks_from: find-spare }
       when: kube_declared_sizes.length > 0 && vars.kube_reads !== 'servers' && kube_refused !== 'servers'
 
-    - import_role: { name: kube_ownership, tasks_from: require }
+    - import_role: { name: kube_cluster, tasks_from: ownership/require }
       when: "kube_is_server ? kube_refused !== 'none' : kube_refused === 'all' && !kube_spare.includes(inventory_hostname)"
 
-    - import_role: { name: kube_ownership, tasks_from: report }
+    - import_role: { name: kube_cluster, tasks_from: ownership/report }
       when: kube_refused === 'none' && !kube_spare.includes(inventory_hostname)

@@ -7,9 +7,9 @@
   become: true
   gather_facts: false
   ignore_unreachable: true
-  roles: [kube_distribution]
+  roles: [kube_cluster]
   tasks:
-    - include_role: { name: kube_survey, tasks_from: api }
+    - include_role: { name: kube_cluster, tasks_from: survey/api }
 
     - meta: end_play
       when: kube_api_host === null
@@ -22,7 +22,7 @@
       run_once: true
       register: kube_workloads
 
-    - include_role: { name: kube_volumes, tasks_from: awaited }
+    - include_role: { name: kube_cluster, tasks_from: volumes/awaited }
       vars: { kube_volumes_host: <%= kube_api_host %>, kube_awaited_claims: <%= kubeAwaitedClaims(kube_workloads.stdout) %> }
       when: kubeAwaitedClaims(kube_workloads.stdout).length > 0
 

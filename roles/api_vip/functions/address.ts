@@ -1,8 +1,8 @@
 import { pure } from 'tsplay'
 import { cidrContains, ipVersion } from 'tsplay/kit'
-import type { OwnFacts } from 'tsplay/roles/kube_cluster/interface.js'
-import type { NodePorts } from 'tsplay/roles/kube_cluster/lib/ports.js'
-import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { OwnFacts } from 'tsplay/roles/kube_common/interface.js'
+import type { NodePorts } from 'tsplay/roles/lib/cluster/ports.js'
+import type { Hosts, HostVars } from 'tsplay/roles/lib/cluster/types.js'
 
 interface Facts {
   readonly init: string

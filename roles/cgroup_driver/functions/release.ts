@@ -1,6 +1,6 @@
 import { pure } from 'tsplay'
-import type { TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
-import { pauseImageOf } from '../lib/containerd-config.js'
+import type { TaskResult, Text } from 'tsplay/roles/lib/cluster/types.js'
+import { pauseImageOf } from 'tsplay/roles/lib/host/cgroup-driver/containerd-config.js'
 
 const withoutTag = (image: string): string => image.replace(/:[^/]*$/, '')
 

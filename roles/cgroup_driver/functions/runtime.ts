@@ -1,6 +1,10 @@
 import { pure } from 'tsplay'
-import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
-import { configureContainerd, hasLogins, type Registries } from '../lib/containerd-config.js'
+import type { Settings } from 'tsplay/roles/lib/cluster/types.js'
+import {
+  configureContainerd,
+  hasLogins,
+  type Registries,
+} from 'tsplay/roles/lib/host/cgroup-driver/containerd-config.js'
 
 /** The commands that print the cgroup driver of each runtime. */
 const queries: Readonly<Record<string, readonly string[]>> = {

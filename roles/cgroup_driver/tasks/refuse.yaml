@@ -8,7 +8,7 @@
     remedies:
       - Use auto or cgroupfs
 
-- include_role: { name: kube_distribution, tasks_from: runtime-in-use }
+- include_role: { name: kube_cluster, tasks_from: steps/runtime-in-use }
 
 # A distribution sets the same driver for its bundled containerd and its kubelet, unless a containerd template overrides it.
 - name: Check the cgroup driver of the embedded containerd

@@ -1,5 +1,5 @@
 - name: Check the runtime, and write the settings of its registries
-  include_role: { name: kube_distribution, tasks_from: runtime }
+  include_role: { name: kube_cluster, tasks_from: steps/runtime }
 
 - name: Install an external runtime
   include_tasks: packages.yaml

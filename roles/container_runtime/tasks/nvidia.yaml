@@ -12,4 +12,4 @@
   package: { name: <%= nvidia_packages %>, update_cache: true, lock_timeout: <%= cluster_package_lock_timeout %> }
   when: container_runtime_nvidia.stdout === ''
 
-- include_role: { name: kube_distribution, tasks_from: nvidia }
+- include_role: { name: kube_cluster, tasks_from: steps/nvidia }

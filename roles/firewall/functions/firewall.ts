@@ -1,6 +1,7 @@
 import { isIP } from 'node:net'
 import { pure } from 'tsplay'
 import { isCidr } from 'tsplay/kit'
+import type { Results as SkipResults } from 'tsplay/roles/kube_cluster/interface.js'
 import type {
   FirewallPeer,
   Hosts,
@@ -9,13 +10,12 @@ import type {
   SystemFacts,
   TaskResult,
   Text,
-} from 'tsplay/roles/kube_cluster/lib/types.js'
-import type { Results as SkipResults } from 'tsplay/roles/kube_skip/interface.js'
-import { compact, maxSingleSources } from '../lib/blocks.js'
-import { dropInPath, nftablesDropIn } from '../lib/service.js'
-import { addressesOf, type GivenPeer, readPeer } from '../lib/sources.js'
-import { type SshAccess, sshAccess } from '../lib/ssh.js'
-import { type UfwRule, ufwAdmits } from '../lib/ufw.js'
+} from 'tsplay/roles/lib/cluster/types.js'
+import { compact, maxSingleSources } from 'tsplay/roles/lib/host/firewall/blocks.js'
+import { dropInPath, nftablesDropIn } from 'tsplay/roles/lib/host/firewall/service.js'
+import { addressesOf, type GivenPeer, readPeer } from 'tsplay/roles/lib/host/firewall/sources.js'
+import { type SshAccess, sshAccess } from 'tsplay/roles/lib/host/firewall/ssh.js'
+import { type UfwRule, ufwAdmits } from 'tsplay/roles/lib/host/firewall/ufw.js'
 
 /** Returns the nodes as firewall peers, excluding `inventory_hostname` if it is given. */
 export const kubeFirewallPeers = pure(

@@ -1,9 +1,9 @@
 import { pure } from 'tsplay'
 import { bool, commandText, hostList } from 'tsplay/kit'
-import type { NodePorts } from 'tsplay/roles/kube_cluster/lib/ports.js'
-import { restricts } from 'tsplay/roles/kube_cluster/lib/ports.js'
-import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
-import { compact, isPublic, isSource } from '../lib/blocks.js'
+import type { NodePorts } from 'tsplay/roles/lib/cluster/ports.js'
+import { restricts } from 'tsplay/roles/lib/cluster/ports.js'
+import type { Hosts, HostVars } from 'tsplay/roles/lib/cluster/types.js'
+import { compact, isPublic, isSource } from 'tsplay/roles/lib/host/firewall/blocks.js'
 import {
   elementsOf,
   ingressPorts,
@@ -12,8 +12,8 @@ import {
   settingOf,
   subjectsOf,
   withNodes,
-} from '../lib/restrictions.js'
-import { addressesOf, type GivenPeer, readPeer } from '../lib/sources.js'
+} from 'tsplay/roles/lib/host/firewall/restrictions.js'
+import { addressesOf, type GivenPeer, readPeer } from 'tsplay/roles/lib/host/firewall/sources.js'
 
 interface Output {
   readonly rc?: number

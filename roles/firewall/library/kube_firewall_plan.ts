@@ -1,11 +1,16 @@
 import { defineControl, z } from 'tsplay'
 import { port, text } from 'tsplay/kit'
-import { allowedByFirewalld, firewalldChanges, podZoneOf, richRules } from '../lib/firewalld.js'
-import { allowedByNftables, closingRules, openingRules } from '../lib/nftables.js'
-import { firewallTable } from '../lib/open-ports.js'
-import { clusterArgument, requestOf } from '../lib/request.js'
-import { withoutSsh } from '../lib/ssh.js'
-import { allowedByUfw, ufwChanges } from '../lib/ufw.js'
+import {
+  allowedByFirewalld,
+  firewalldChanges,
+  podZoneOf,
+  richRules,
+} from 'tsplay/roles/lib/host/firewall/firewalld.js'
+import { allowedByNftables, closingRules, openingRules } from 'tsplay/roles/lib/host/firewall/nftables.js'
+import { firewallTable } from 'tsplay/roles/lib/host/firewall/open-ports.js'
+import { clusterArgument, requestOf } from 'tsplay/roles/lib/host/firewall/request.js'
+import { withoutSsh } from 'tsplay/roles/lib/host/firewall/ssh.js'
+import { allowedByUfw, ufwChanges } from 'tsplay/roles/lib/host/firewall/ufw.js'
 
 const args = z.strictObject({
   cluster: clusterArgument

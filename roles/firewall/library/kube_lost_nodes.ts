@@ -1,7 +1,7 @@
 import { setTimeout } from 'node:timers/promises'
 import { defineModule, type ProbeHost, z } from 'tsplay'
 import { outputLines, seconds, shellScript } from 'tsplay/kit'
-import { kubectl, kubectlFunction, kubectlLine } from 'tsplay/roles/kube_modules/lib/args.js'
+import { kubectl, kubectlFunction, kubectlLine } from 'tsplay/roles/lib/kubernetes/args.js'
 
 const args = z.strictObject({
   kubectl,

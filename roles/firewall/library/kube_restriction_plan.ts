@@ -1,8 +1,8 @@
 import { defineControl, ModuleFailure, z } from 'tsplay'
 import { bool, port, text, withCode, wrongSetting } from 'tsplay/kit'
-import { blockedClients } from '../lib/clients.js'
-import { clusterArgument, requestOf } from '../lib/request.js'
-import { noTable, restrictingTable, subjects } from '../lib/restrictions.js'
+import { blockedClients } from 'tsplay/roles/lib/host/firewall/clients.js'
+import { clusterArgument, requestOf } from 'tsplay/roles/lib/host/firewall/request.js'
+import { noTable, restrictingTable, subjects } from 'tsplay/roles/lib/host/firewall/restrictions.js'
 
 export const kubeRestrictionPlanModule = defineControl({
   name: 'kube_restriction_plan',

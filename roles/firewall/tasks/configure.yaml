@@ -19,7 +19,7 @@
       setup: { gather_subset: ['!all', '!min', firewall], gather_timeout: <%= cluster_facts_timeout %> }
 
 - name: Find the ports that the cluster needs
-  include_role: { name: kube_distribution, tasks_from: ports }
+  include_role: { name: kube_cluster, tasks_from: steps/ports }
 
 - import_tasks: balancer.yaml
 
@@ -44,7 +44,7 @@
   include_tasks: nftables.yaml
   when: firewall_kinds.includes('nftables')
 
-# The role kube_network_check reads this.
+# The check of the pod network reads this.
 - name: Record the change of the firewall
   set_fact: { firewall_changed: true }
   when: firewall_to_enable !== null || firewall_updates.some(name => vars[name]?.changed)

@@ -3,7 +3,7 @@
   inspect: { script: '[ ! -e "$1" ] || cat "$1"', argv: [<%= firewall_table_file %>] }
   register: firewall_table_now
 
-- include_role: { name: kube_distribution, tasks_from: ports }
+- include_role: { name: kube_cluster, tasks_from: steps/ports }
   when: firewall_may_restrict || firewall_table_now.stdout !== ''
 
 # A joining node follows the members.

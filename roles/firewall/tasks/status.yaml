@@ -3,7 +3,7 @@
     - name: Read the firewalls
       setup: { gather_subset: ['!all', '!min', firewall], gather_timeout: <%= cluster_facts_timeout %> }
 
-    - include_role: { name: kube_distribution, tasks_from: ports }
+    - include_role: { name: kube_cluster, tasks_from: steps/ports }
 
     - include_tasks: web-ports.yaml
       when: firewall_listed.includes('web')

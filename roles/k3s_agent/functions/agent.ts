@@ -1,7 +1,7 @@
 import { pure } from 'tsplay'
-import type { LoopResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
-import { parseToken } from 'tsplay/roles/kube_ownership/lib/k3s/token.js'
-import { type Credential, credentialOf, selectorOf } from '../lib/credential.js'
+import type { LoopResult, Text } from 'tsplay/roles/lib/cluster/types.js'
+import { type Credential, credentialOf, selectorOf } from 'tsplay/roles/lib/k3s/agent-credential.js'
+import { parseToken } from 'tsplay/roles/lib/ownership/k3s/token.js'
 
 /** Returns whether tasks/token.yaml has read the tokens of a server. */
 export const k3sHasAgentToken = pure((tokens?: LoopResult) => tokens?.results?.[1]?.text !== undefined)

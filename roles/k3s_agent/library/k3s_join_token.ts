@@ -1,10 +1,10 @@
 import { randomInt } from 'node:crypto'
 import { defineModule, z } from 'tsplay'
 import { int, text } from 'tsplay/kit'
-import { kubectl, kubectlLine } from 'tsplay/roles/kube_modules/lib/args.js'
-import { getKind, mustKubectl } from 'tsplay/roles/kube_modules/lib/client.js'
-import { parseToken } from 'tsplay/roles/kube_ownership/lib/k3s/token.js'
-import { secretOf, selectorOf } from '../lib/credential.js'
+import { secretOf, selectorOf } from 'tsplay/roles/lib/k3s/agent-credential.js'
+import { kubectl, kubectlLine } from 'tsplay/roles/lib/kubernetes/args.js'
+import { getKind, mustKubectl } from 'tsplay/roles/lib/kubernetes/client.js'
+import { parseToken } from 'tsplay/roles/lib/ownership/k3s/token.js'
 
 const args = z.strictObject({
   node: text.describe('The name of the node.'),

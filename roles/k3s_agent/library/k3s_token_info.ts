@@ -1,8 +1,8 @@
 import { defineModule, z } from 'tsplay'
 import { joinWords, mustRun, outputLines, path, shellScript, text } from 'tsplay/kit'
-import { printFile, readHostFiles } from 'tsplay/roles/kube_cluster/lib/host-files.js'
-import { sourcesOf } from 'tsplay/roles/kube_ownership/lib/k3s/read.js'
-import { defaultConfigFile } from 'tsplay/roles/kube_ownership/lib/k3s/script.js'
+import { printFile, readHostFiles } from 'tsplay/roles/lib/cluster/host-files.js'
+import { sourcesOf } from 'tsplay/roles/lib/ownership/k3s/read.js'
+import { defaultConfigFile } from 'tsplay/roles/lib/ownership/k3s/script.js'
 
 const args = z.strictObject({
   installation: z

@@ -19,7 +19,7 @@
 
 - name: Replace the token of the agent
   script:
-    cmd: <%= quote(role_path + '/../k3s_token/files/replace.sh') %> write <%= k3s_unit %> <%= quote(systemd_dir) %> <%= quote(k3s_data_dir) %>
+    cmd: <%= quote(role_path + '/../k3s_credentials/files/replace.sh') %> write <%= k3s_unit %> <%= quote(systemd_dir) %> <%= quote(k3s_data_dir) %>
     stdin: "<%= item + '\\n' + k3s_agent_token %>"
   loop: "<%= k3s_agent_token_changes ? k3sTokenForms(k3s_present_token.text, k3s_cluster_token) : [] %>"
   no_log: true

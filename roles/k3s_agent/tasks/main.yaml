@@ -1,7 +1,7 @@
 # Joins an agent, or updates one that has joined. k3s joins by itself when it starts with `token` and `server` in its config.yaml.
 # vars/main.yaml builds that file as k3s_config. Its `server` comes from k3s_cluster/functions/join.ts.
 - name: Install the k3s binary, unless an earlier play has
-  include_role: { name: k3s_binary }
+  include_role: { name: k3s_service, tasks_from: binary }
   when: vars.k3s_at_hand === undefined
 
 - name: Read the tokens of a server
@@ -18,6 +18,6 @@
 
 # In k3s_service, main.yaml calls change.yaml, which runs the steps of apply.yaml: write config.yaml and k3s_fixed_files (the unit, its
 # environment, and the labels for registration), and start k3s. Then kube_rolling/tasks/wait.yaml asks a server until the Node is Ready.
-# Last, k3s_scripts installs k3s-killall.sh and the uninstall script.
+# Last, it installs k3s-killall.sh and the uninstall script.
 - name: Write config.yaml, start k3s, and wait until the node is Ready
   import_role: { name: k3s_service }

@@ -1,5 +1,5 @@
 import { pure } from 'tsplay'
-import type { Hosts, HostVars, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Hosts, HostVars, TaskResult } from 'tsplay/roles/lib/cluster/types.js'
 
 /** Returns the server to back up: preferably a responding one with a datastore, otherwise any etcd server. */
 export const k3sBackupServer = pure(

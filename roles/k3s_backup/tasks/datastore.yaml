@@ -5,14 +5,14 @@
   timeout: <%= k3s_snapshot_timeout %>
   when: k3s_is_backup_server && k3s_backup_kind === 'etcd'
 
-- include_role: { name: k3s_sqlite, tasks_from: copy }
+- include_role: { name: k3s_backup, tasks_from: sqlite/copy }
   vars: { k3s_sqlite_target: <%= k3s_backup_temp_dir.path %> }
   when: k3s_backup_copies_live
 
 - name: Back up the SQLite database while k3s is stopped
   when: k3s_is_backup_server && k3s_backup_kind === 'sqlite' && sqlite === 'stop'
   block:
-    - include_role: { name: k3s_node_name }
+    - include_role: { name: k3s_cluster, tasks_from: node-name }
 
     - name: Stop k3s
       service: { name: <%= k3s_unit %>, state: stopped }

@@ -1,4 +1,4 @@
-- include_role: { name: kube_survey, tasks_from: api }
+- include_role: { name: kube_cluster, tasks_from: survey/api }
   when: kube_cluster_info === null
 
 - name: Refuse to back up an external database
@@ -30,7 +30,7 @@
   fail: { code: token, problems: "<%= k3sServersWithoutToken([k3s_backup_server], hostvars) %>" }
   when: k3sServersWithoutToken([k3s_backup_server], hostvars).length > 0
 
-- include_role: { name: k3s_sqlite, tasks_from: check-copy }
+- include_role: { name: k3s_backup, tasks_from: sqlite/check-copy }
   when: k3s_backup_copies_live
 
 - name: Check the free space

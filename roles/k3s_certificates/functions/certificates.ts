@@ -1,6 +1,6 @@
 import { pure } from 'tsplay'
-import type { HostFacts } from 'tsplay/roles/k3s_cluster/lib/types.js'
-import type { Hosts, HostVars, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Hosts, HostVars, TaskResult } from 'tsplay/roles/lib/cluster/types.js'
+import type { HostFacts } from 'tsplay/roles/lib/k3s/types.js'
 
 /** Returns the certificates of the reachable nodes, as input for the k3s_certificates module. */
 export const k3sCertificateNodes = pure(

@@ -1,9 +1,9 @@
 import { pure } from 'tsplay'
-import { healthyFirst } from 'tsplay/roles/k3s_power/lib/order.js'
-import { certificateExpiry } from 'tsplay/roles/kube_cluster/lib/certificates.js'
-import type { Hosts, HostVars, TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
-import type { Change, Phase } from 'tsplay/roles/kube_state/lib/request.js'
-import type { Spec } from 'tsplay/roles/kube_state/lib/spec.js'
+import { certificateExpiry } from 'tsplay/roles/lib/cluster/certificates.js'
+import type { Hosts, HostVars, TaskResult, Text } from 'tsplay/roles/lib/cluster/types.js'
+import { healthyFirst } from 'tsplay/roles/lib/k3s/power-order.js'
+import type { Change, Phase } from 'tsplay/roles/lib/state/request.js'
+import type { Spec } from 'tsplay/roles/lib/state/spec.js'
 
 const restart = { action: 'restart', stops: 'service' } as const
 

@@ -1,6 +1,6 @@
 import { defineControl, z } from 'tsplay'
 import { text } from 'tsplay/kit'
-import { continuesCa } from '../lib/authority.js'
+import { continuesCa } from 'tsplay/roles/lib/k3s/credentials/authority.js'
 
 export const k3sCaChangesModule = defineControl({
   name: 'k3s_ca_changes',

@@ -1,8 +1,8 @@
 import { defineControl, z } from 'tsplay'
 import { bool, int, text } from 'tsplay/kit'
-import { firstToExpire } from 'tsplay/roles/kube_cluster/lib/certificates.js'
-import { alignColumns } from 'tsplay/roles/kube_cluster/lib/table.js'
-import { type CertificateExpiry, certificateExpiry } from '../lib/certificates.js'
+import { firstToExpire } from 'tsplay/roles/lib/cluster/certificates.js'
+import { alignColumns } from 'tsplay/roles/lib/cluster/table.js'
+import { type CertificateExpiry, certificateExpiry } from 'tsplay/roles/lib/k3s/credentials/certificates.js'
 
 const heading = ['HOST', 'CERTIFICATE', 'EXPIRES', 'DAYS', 'STATE']
 

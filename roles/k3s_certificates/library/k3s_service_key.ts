@@ -1,5 +1,5 @@
 import { defineControl, z } from 'tsplay'
-import { withNewServiceKey } from '../lib/authority.js'
+import { withNewServiceKey } from 'tsplay/roles/lib/k3s/credentials/authority.js'
 
 export const k3sServiceKeyModule = defineControl({
   name: 'k3s_service_key',

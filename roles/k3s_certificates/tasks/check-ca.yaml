@@ -1,5 +1,5 @@
 # Changes nothing.
-- import_role: { name: kube_survey, tasks_from: require-answer }
+- import_role: { name: kube_cluster, tasks_from: survey/require-answer }
   vars: { kube_answer_needed: ', but a running server must store the new files' }
 
 - name: Select the server to update first

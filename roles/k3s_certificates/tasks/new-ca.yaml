@@ -6,7 +6,7 @@
 
 - import_tasks: compare-ca.yaml
 
-- include_role: { name: kube_ownership, tasks_from: remember-ca }
+- include_role: { name: kube_cluster, tasks_from: ownership/remember-ca }
   when: ca_dir !== null
 
 - import_tasks: save-ca.yaml

@@ -1,4 +1,4 @@
-- include_role: { name: k3s_node_name }
+- include_role: { name: k3s_cluster, tasks_from: node-name }
 
 - name: Rotate the certificates while k3s is stopped
   block:

@@ -1,4 +1,4 @@
-- include_role: { name: k3s_node_name }
+- include_role: { name: k3s_cluster, tasks_from: node-name }
 
 - name: Stop k3s
   service: { name: <%= k3s_unit %>, state: stopped, timeout: <%= k3s_stop_timeout %> }

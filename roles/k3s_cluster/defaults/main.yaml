@@ -40,3 +40,5 @@ k3s_kube_proxy: true
 k3s_upgrade_rollback: false
 k3s_upgrade_snapshot: true
 k3s_upgrade_fetch: null
+
+discard_settings: false

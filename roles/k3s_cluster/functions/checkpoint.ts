@@ -1,8 +1,8 @@
 import { pure } from 'tsplay'
 import { sha256 } from 'tsplay/kit'
-import type { Installation } from 'tsplay/roles/kube_ownership/lib/k3s/read.js'
-import { type Checkpoint, runtimeFiles } from 'tsplay/roles/kube_rolling/lib/checkpoint.js'
-import type { Change } from 'tsplay/roles/kube_state/lib/request.js'
+import { type Checkpoint, runtimeFiles } from 'tsplay/roles/lib/node/checkpoint.js'
+import type { Installation } from 'tsplay/roles/lib/ownership/k3s/read.js'
+import type { Change } from 'tsplay/roles/lib/state/request.js'
 
 interface Layout {
   readonly config: string

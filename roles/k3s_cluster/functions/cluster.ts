@@ -1,12 +1,12 @@
 import { pure } from 'tsplay'
-import type { OwnFacts } from 'tsplay/roles/kube_cluster/interface.js'
-import { largestBatch } from 'tsplay/roles/kube_cluster/lib/batches.js'
-import { quorumOf } from 'tsplay/roles/kube_cluster/lib/quorum.js'
-import type { Hosts, HostVars, Settings, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
-import type { Results as OwnershipResults } from 'tsplay/roles/kube_ownership/interface.js'
+import type { Results as OwnershipResults } from 'tsplay/roles/kube_cluster/interface.js'
+import type { OwnFacts } from 'tsplay/roles/kube_common/interface.js'
+import { largestBatch } from 'tsplay/roles/lib/cluster/batches.js'
+import { quorumOf } from 'tsplay/roles/lib/cluster/quorum.js'
+import type { Hosts, HostVars, Settings, Text } from 'tsplay/roles/lib/cluster/types.js'
+import { type GivenNode, nodesToCompare } from 'tsplay/roles/lib/k3s/network-nodes.js'
+import type { HostFacts } from 'tsplay/roles/lib/k3s/types.js'
 import type { Variables } from '../interface.js'
-import { type GivenNode, nodesToCompare } from '../lib/network-nodes.js'
-import type { HostFacts } from '../lib/types.js'
 
 /** Returns the servers in upgrade order: etcd-only servers first, control-plane-only servers last. */
 export const k3sServers = pure(

@@ -1,8 +1,8 @@
 import { pure } from 'tsplay'
-import type { Hosts, HostVars, Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
-import type { Installation } from 'tsplay/roles/kube_ownership/lib/k3s/read.js'
+import type { Hosts, HostVars, Settings } from 'tsplay/roles/lib/cluster/types.js'
+import { choosesEncryption, encryptionSetting as name } from 'tsplay/roles/lib/k3s/encryption.js'
+import type { Installation } from 'tsplay/roles/lib/ownership/k3s/read.js'
 import type { Variables } from '../interface.js'
-import { choosesEncryption, encryptionSetting as name } from '../lib/encryption.js'
 
 /** Returns the setting of a host with a cluster, or null for an empty host. Data without a service has only its keys to tell. */
 function settingsOf(found: Installation | null | undefined): Settings | null {

@@ -1,8 +1,8 @@
 import { pure } from 'tsplay'
 import { helperText } from 'tsplay/kit'
-import { serverUrl } from 'tsplay/roles/kube_cluster/lib/address.js'
-import { withNoProxy } from 'tsplay/roles/kube_cluster/lib/no-proxy.js'
-import { oneLine, readFlags } from 'tsplay/roles/kube_ownership/lib/k3s/flags.js'
+import { serverUrl } from 'tsplay/roles/lib/cluster/address.js'
+import { withNoProxy } from 'tsplay/roles/lib/cluster/no-proxy.js'
+import { oneLine, readFlags } from 'tsplay/roles/lib/ownership/k3s/flags.js'
 
 // These functions are public and documented in docs/expressions.md.
 

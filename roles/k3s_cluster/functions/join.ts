@@ -1,7 +1,7 @@
 import { pure } from 'tsplay'
-import type { Variables as ClusterVariables } from 'tsplay/roles/kube_cluster/interface.js'
-import { serverUrl } from 'tsplay/roles/kube_cluster/lib/address.js'
-import type { Hosts, HostVars, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Variables as ClusterVariables } from 'tsplay/roles/kube_common/interface.js'
+import { serverUrl } from 'tsplay/roles/lib/cluster/address.js'
+import type { Hosts, HostVars, Text } from 'tsplay/roles/lib/cluster/types.js'
 
 interface Endpoint {
   readonly address: string

@@ -1,8 +1,8 @@
 import { pure } from 'tsplay'
-import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
-import { disabledNames } from 'tsplay/roles/kube_ownership/lib/k3s/components.js'
-import type { Installation } from 'tsplay/roles/kube_ownership/lib/k3s/read.js'
-import { listOf } from 'tsplay/roles/kube_ownership/lib/k3s/settings.js'
+import type { Settings } from 'tsplay/roles/lib/cluster/types.js'
+import { disabledNames } from 'tsplay/roles/lib/ownership/k3s/components.js'
+import type { Installation } from 'tsplay/roles/lib/ownership/k3s/read.js'
+import { listOf } from 'tsplay/roles/lib/ownership/k3s/settings.js'
 
 /** Returns `kube_own_network`. */
 export const k3sOwnNetwork = pure((settings: Settings, k3s: Installation) => {

@@ -1,7 +1,7 @@
 import { pure } from 'tsplay'
 import { combine } from 'tsplay/kit'
-import type { KnownNode } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
-import type { Chart, Hosts, HostVars, Settings, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { KnownNode } from 'tsplay/roles/lib/cluster/cluster-view.js'
+import type { Chart, Hosts, HostVars, Settings, Text } from 'tsplay/roles/lib/cluster/types.js'
 
 const runtimeSettings: Readonly<Record<string, object>> = {
   docker: { docker: true },

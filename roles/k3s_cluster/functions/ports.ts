@@ -1,5 +1,5 @@
 import { pure } from 'tsplay'
-import { nodePorts } from '../lib/ports.js'
+import { nodePorts } from 'tsplay/roles/lib/k3s/ports.js'
 
 /** The variable `k3s_network`: the settings that determine the ports of k3s. */
 export interface Network {

@@ -1,8 +1,8 @@
 import { pure } from 'tsplay'
-import { minorOf, oldestFirst } from 'tsplay/roles/kube_cluster/lib/releases.js'
-import type { Hosts, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
-import type { Spec } from 'tsplay/roles/kube_state/lib/spec.js'
-import { otherReleases, type State } from 'tsplay/roles/kube_state/lib/state.js'
+import { minorOf, oldestFirst } from 'tsplay/roles/lib/cluster/releases.js'
+import type { Hosts, Text } from 'tsplay/roles/lib/cluster/types.js'
+import type { Spec } from 'tsplay/roles/lib/state/spec.js'
+import { otherReleases, type State } from 'tsplay/roles/lib/state/state.js'
 
 /** Returns the newest release of `k3s_channel`, or null if the channel is unknown or has not been looked up yet. */
 export const k3sChannelRelease = pure(

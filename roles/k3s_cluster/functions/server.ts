@@ -1,8 +1,8 @@
 import { pure } from 'tsplay'
 import { combine } from 'tsplay/kit'
-import type { Hosts, HostVars, Settings, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
-import { listOf } from 'tsplay/roles/kube_ownership/lib/k3s/settings.js'
-import type { PodSecurity } from '../lib/types.js'
+import type { Hosts, HostVars, Settings, Text } from 'tsplay/roles/lib/cluster/types.js'
+import type { PodSecurity } from 'tsplay/roles/lib/k3s/types.js'
+import { listOf } from 'tsplay/roles/lib/ownership/k3s/settings.js'
 
 const when = (condition: boolean, settings: Settings): Settings => (condition ? settings : {})
 

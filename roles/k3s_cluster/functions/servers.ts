@@ -1,9 +1,9 @@
 import { pure } from 'tsplay'
-import type { Variables as ClusterVariables, OwnFacts } from 'tsplay/roles/kube_cluster/interface.js'
-import type { Hosts, HostVars, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
-import { listOf } from 'tsplay/roles/kube_ownership/lib/k3s/settings.js'
+import type { Variables as ClusterVariables, OwnFacts } from 'tsplay/roles/kube_common/interface.js'
+import type { Hosts, HostVars, Text } from 'tsplay/roles/lib/cluster/types.js'
+import type { HostFacts } from 'tsplay/roles/lib/k3s/types.js'
+import { listOf } from 'tsplay/roles/lib/ownership/k3s/settings.js'
 import type { Variables } from '../interface.js'
-import type { HostFacts } from '../lib/types.js'
 
 type Servers = HostVars<Partial<Pick<Variables, 'k3s_actual'>> & OwnFacts<HostFacts>>
 

@@ -1,5 +1,5 @@
 import { pure } from 'tsplay'
-import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Hosts, HostVars } from 'tsplay/roles/lib/cluster/types.js'
 
 const prefix = 'svccontroller.k3s.cattle.io'
 

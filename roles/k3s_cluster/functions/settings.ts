@@ -1,12 +1,12 @@
 import { pure } from 'tsplay'
-import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
-import { readFlags } from 'tsplay/roles/kube_ownership/lib/k3s/flags.js'
-import type { Installation } from 'tsplay/roles/kube_ownership/lib/k3s/read.js'
-import { registrationFile } from 'tsplay/roles/kube_ownership/lib/k3s/script.js'
-import { isMasked, maskSecrets } from 'tsplay/roles/kube_ownership/lib/k3s/secrets.js'
-import { readEnvironment } from 'tsplay/roles/kube_ownership/lib/k3s/service.js'
-import { type Effective, listOf, mergeSources } from 'tsplay/roles/kube_ownership/lib/k3s/settings.js'
-import { settingsAfter } from '../lib/installation/changes.js'
+import type { Settings } from 'tsplay/roles/lib/cluster/types.js'
+import { settingsAfter } from 'tsplay/roles/lib/k3s/installation-changes.js'
+import { readFlags } from 'tsplay/roles/lib/ownership/k3s/flags.js'
+import type { Installation } from 'tsplay/roles/lib/ownership/k3s/read.js'
+import { registrationFile } from 'tsplay/roles/lib/ownership/k3s/script.js'
+import { isMasked, maskSecrets } from 'tsplay/roles/lib/ownership/k3s/secrets.js'
+import { readEnvironment } from 'tsplay/roles/lib/ownership/k3s/service.js'
+import { type Effective, listOf, mergeSources } from 'tsplay/roles/lib/ownership/k3s/settings.js'
 
 /** Returns the service environment: the variables that the k3s installer would keep, then extra_service_envs. Later lines win. */
 export const k3sEnvironmentLines = pure(

@@ -1,8 +1,8 @@
 import { pure } from 'tsplay'
-import { isOff, parseInterval } from 'tsplay/roles/kube_backup/lib/interval.js'
-import { scheduleOf, type TimerSettings } from 'tsplay/roles/kube_backup/lib/schedule.js'
-import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
-import type { Installation } from 'tsplay/roles/kube_ownership/lib/k3s/read.js'
+import { isOff, parseInterval } from 'tsplay/roles/lib/backup/interval.js'
+import { scheduleOf, type TimerSettings } from 'tsplay/roles/lib/backup/schedule.js'
+import type { Settings } from 'tsplay/roles/lib/cluster/types.js'
+import type { Installation } from 'tsplay/roles/lib/ownership/k3s/read.js'
 
 /** Returns the settings with which k3s itself takes the scheduled backups of etcd. Without a retention, its own applies. */
 export const k3sSnapshotSettings = pure((interval: unknown, retention: unknown): Settings => {

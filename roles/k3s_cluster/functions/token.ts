@@ -1,7 +1,7 @@
 import { pure } from 'tsplay'
 import type { Problem } from 'tsplay/kit'
-import type { EmptyToken, Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
-import { emptyTokenProblem } from 'tsplay/roles/kube_ownership/lib/k3s/empty-token.js'
+import type { EmptyToken, Hosts, HostVars } from 'tsplay/roles/lib/cluster/types.js'
+import { emptyTokenProblem } from 'tsplay/roles/lib/ownership/k3s/empty-token.js'
 
 /** Refuses the first empty file of a loop that has read tokens. agent-token is usually a link to token. */
 export const k3sEmptyTokens = pure(

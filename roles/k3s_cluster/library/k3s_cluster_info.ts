@@ -1,15 +1,10 @@
 import { defineModule, ModuleFailure, type ProbeHost, z } from 'tsplay'
 import { bool, outputLines, outputText, path, port, refusal, seconds, text } from 'tsplay/kit'
-import { serverUrl } from 'tsplay/roles/kube_cluster/lib/address.js'
-import {
-  type EtcdMember,
-  type ServerAnswer,
-  viewCluster,
-} from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
-import { restartProblem } from 'tsplay/roles/kube_cluster/lib/quorum.js'
-import type { ClusterInfo } from 'tsplay/roles/kube_cluster/lib/types.js'
-import { kubectl, kubectlLine, nodeName } from 'tsplay/roles/kube_modules/lib/args.js'
-import { listScript, pingScript } from '../lib/cluster-scripts.js'
+import { serverUrl } from 'tsplay/roles/lib/cluster/address.js'
+import { type EtcdMember, type ServerAnswer, viewCluster } from 'tsplay/roles/lib/cluster/cluster-view.js'
+import { restartProblem } from 'tsplay/roles/lib/cluster/quorum.js'
+import type { ClusterInfo } from 'tsplay/roles/lib/cluster/types.js'
+import { listScript, pingScript } from 'tsplay/roles/lib/k3s/cluster-scripts.js'
 import {
   membersProblem,
   membersWithoutNode,
@@ -18,7 +13,8 @@ import {
   parseMembers,
   parseNodes,
   withMembers,
-} from '../lib/node-list.js'
+} from 'tsplay/roles/lib/k3s/node-list.js'
+import { kubectl, kubectlLine, nodeName } from 'tsplay/roles/lib/kubernetes/args.js'
 
 const args = z.strictObject({
   kubectl,

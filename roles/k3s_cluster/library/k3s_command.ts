@@ -1,6 +1,6 @@
 import { defineModule, z } from 'tsplay'
 import { command, int, path, text } from 'tsplay/kit'
-import { commandOf, k3sWords } from '../lib/command-line.js'
+import { commandOf, k3sWords } from 'tsplay/roles/lib/k3s/command-line.js'
 
 const args = z.strictObject({
   argv: z

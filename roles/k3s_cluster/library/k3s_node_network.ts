@@ -1,7 +1,7 @@
 import { defineControl, z } from 'tsplay'
 import { bool, text, textList } from 'tsplay/kit'
-import { readNode } from '../lib/network-nodes.js'
-import { planNodeNetwork } from '../lib/node-network.js'
+import { readNode } from 'tsplay/roles/lib/k3s/network-nodes.js'
+import { planNodeNetwork } from 'tsplay/roles/lib/k3s/node-network.js'
 
 const route = z
   .looseObject({ address: text.nullable().default(null), interface: text.nullable().default(null) })

@@ -1,6 +1,6 @@
 import { defineControl, z } from 'tsplay'
 import { bool, text } from 'tsplay/kit'
-import { runtimeProblems } from '../lib/runtime.js'
+import { runtimeProblems } from 'tsplay/roles/lib/k3s/runtime.js'
 
 export const k3sRuntimeCheckModule = defineControl({
   name: 'k3s_runtime_check',

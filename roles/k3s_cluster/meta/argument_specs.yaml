@@ -2,7 +2,7 @@ argument_specs:
   main:
     short_description: Variables and task files that all roles of a k3s cluster share.
     options:
-      k3s_version: { type: str, description: 'The k3s version, such as v1.37.1+k3s1. Without it and k3s_channel, nodes keep their current version.' }
+      k3s_version: { type: str, description: 'The k3s version, such as v1.37.2+k3s1. Without it and k3s_channel, nodes keep their current version.' }
       k3s_channel: { type: str, description: 'Without k3s_version: install the newest version of a channel, which is stable, latest or a minor version such as v1.37. If the lookup fails, a running cluster keeps its version.' }
       k3s_channel_url: { type: str, default: 'https://update.k3s.io/v1-release/channels', description: 'The URL where tsplay looks up channels, from your machine.' }
       token: { type: str, no_log: true, description: "The secret of the servers. Without it, the first server generates one. Uploads to S3 need it." }
@@ -46,3 +46,7 @@ argument_specs:
       k3s_upgrade_rollback: { type: bool, default: false, description: 'Whether a node returns to its previous version if the new one does not start.' }
       k3s_upgrade_snapshot: { type: bool, default: true, description: 'Save the data before an upgrade, and refuse the upgrade if that is not possible.' }
       k3s_upgrade_fetch: { type: path, description: 'Directory on your machine to copy the snapshot and the token to before an upgrade. If it has another token for that host and version, they go into a new subdirectory.' }
+  adopt:
+    short_description: Checks that a run loses no setting of an installed k3s, and keeps the files of other installers.
+    options:
+      discard_settings: { type: bool, default: false, context: { distribution: any }, description: 'Configure a node although it loses settings that the inventory lacks.' }

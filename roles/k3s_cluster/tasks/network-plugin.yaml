@@ -7,7 +7,7 @@
       delegate_to: <%= k3s_kubectl_host %>
       register: k3s_readiness
   always:
-    - include_role: { name: kube_checks, tasks_from: failed }
+    - include_role: { name: kube_plan, tasks_from: checks/failed }
       vars: { kube_failed_check: ready }
       when: vars.k3s_readiness?.failed !== false
 

@@ -1,5 +1,5 @@
 # Determines k3s_release. Every role that checks or installs a release includes this file first. It runs once per host.
-- include_role: { name: kube_survey, tasks_from: ensure }
+- include_role: { name: kube_cluster, tasks_from: survey/ensure }
   when: kube_cluster_info === null
 
 - name: Choose the release of a new node

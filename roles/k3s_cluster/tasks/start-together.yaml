@@ -1,6 +1,6 @@
 # Servers are installed one at a time, but a stopped server can start only if etcd has a quorum. Failures are ignored here:
 # the installation that follows either fixes the server's configuration or reports the error.
-- include_role: { name: k3s_node_name }
+- include_role: { name: k3s_cluster, tasks_from: node-name }
 
 - name: Start the stopped servers at the same time
   k3s_start: { unit: <%= k3s_unit %>, timeout: <%= vars.k3s_start_timeout ?? 300 * cluster_timeout_factor %> }
@@ -19,4 +19,4 @@
 - name: Refresh the k3s facts
   setup: { gather_subset: ['!all', '!min', k3s], gather_timeout: <%= cluster_facts_timeout %> }
 
-- import_role: { name: kube_survey, tasks_from: api }
+- import_role: { name: kube_cluster, tasks_from: survey/api }

@@ -1,8 +1,8 @@
 import { pure } from 'tsplay'
 import { fromYaml } from 'tsplay/kit'
-import { inventoryDigest } from 'tsplay/roles/kube_cluster/lib/inventory-digest.js'
-import type { TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
-import { identityOf, type Kubeconfig, removeCluster } from 'tsplay/roles/kube_kubeconfig/lib/kubeconfig.js'
+import { identityOf, type Kubeconfig, removeCluster } from 'tsplay/roles/lib/access/kubeconfig.js'
+import { inventoryDigest } from 'tsplay/roles/lib/cluster/inventory-digest.js'
+import type { TaskResult } from 'tsplay/roles/lib/cluster/types.js'
 
 /** Returns the kubeconfig without this cluster's entries, or null if it has none of them. */
 export const k3sDockerOtherContexts = pure(

@@ -1,10 +1,10 @@
 import { defineModule, z } from 'tsplay'
 import { bool, int } from 'tsplay/kit'
-import { serverUrl } from 'tsplay/roles/kube_cluster/lib/address.js'
-import { kubectl, readHost, readNodes, timeOf } from '../lib/docker.js'
-import { type Found, type Plan, planCluster } from '../lib/plan.js'
-import { requestArgument } from '../lib/request.js'
-import { bringUp, deleteNodes, removeContainers } from '../lib/steps.js'
+import { serverUrl } from 'tsplay/roles/lib/cluster/address.js'
+import { kubectl, readHost, readNodes, timeOf } from 'tsplay/roles/lib/k3s/docker/docker.js'
+import { type Found, type Plan, planCluster } from 'tsplay/roles/lib/k3s/docker/plan.js'
+import { requestArgument } from 'tsplay/roles/lib/k3s/docker/request.js'
+import { bringUp, deleteNodes, removeContainers } from 'tsplay/roles/lib/k3s/docker/steps.js'
 
 const args = z.strictObject({
   cluster: requestArgument.describe('The cluster. Settings that are not set stay as they are.'),
@@ -59,7 +59,7 @@ export const k3sDockerClusterModule = defineModule({
     description:
       'Waits until each container has a node. Returns `url`, `kubectl` (a command for the host), `without_network`, `nodes` (each with `name`, and `since` ' +
       'if it was started again), `surplus` (agents beyond the wanted number), `to_drain` (those of them that work) and `to_cordon`.',
-    examples: ['- k3s_docker_cluster: { cluster: { name: dev, version: v1.37.1+k3s1, agents: 2 } }'],
+    examples: ['- k3s_docker_cluster: { cluster: { name: dev, version: v1.37.2+k3s1, agents: 2 } }'],
   },
   args,
   async probe(host, { cluster, timeout }): Promise<Found> {

@@ -1,9 +1,9 @@
 import { defineModule, z } from 'tsplay'
 import { deletion, seconds } from 'tsplay/kit'
-import { readHost } from '../lib/docker.js'
-import { containersOf } from '../lib/plan.js'
-import { requestArgument } from '../lib/request.js'
-import { removeContainers, removeNetwork } from '../lib/steps.js'
+import { readHost } from 'tsplay/roles/lib/k3s/docker/docker.js'
+import { containersOf } from 'tsplay/roles/lib/k3s/docker/plan.js'
+import { requestArgument } from 'tsplay/roles/lib/k3s/docker/request.js'
+import { removeContainers, removeNetwork } from 'tsplay/roles/lib/k3s/docker/steps.js'
 
 export const k3sDockerRemoveModule = defineModule({
   name: 'k3s_docker_remove',

@@ -1,6 +1,6 @@
 import { pure } from 'tsplay'
-import type { Installed } from 'tsplay/roles/kube_cluster/lib/types.js'
-import type { Change } from 'tsplay/roles/kube_state/lib/request.js'
+import type { Installed } from 'tsplay/roles/lib/cluster/types.js'
+import type { Change } from 'tsplay/roles/lib/state/request.js'
 
 /** Returns the change of a host in stop.yaml or start.yaml. */
 export const k3sPowerChange = pure(

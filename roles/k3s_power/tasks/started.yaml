@@ -1,11 +1,11 @@
-- include_role: { name: k3s_node_name }
+- include_role: { name: k3s_cluster, tasks_from: node-name }
 
 - name: Start k3s
   k3s_start: { unit: <%= k3s_unit %>, timeout: <%= k3s_start_timeout %> }
   register: k3s_started
 
 # The servers may have started since the survey.
-- include_role: { name: kube_survey, tasks_from: api }
+- include_role: { name: kube_cluster, tasks_from: survey/api }
   when: "!kube_is_server && kube_api_host === null"
 
 - import_tasks: ready.yaml

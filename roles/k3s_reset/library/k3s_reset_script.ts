@@ -1,6 +1,6 @@
 import { type Controller, defineModule, z } from 'tsplay'
 import { joinWords, runScript, text, withoutNul } from 'tsplay/kit'
-import { joinedScript } from '../lib/script.js'
+import { joinedScript } from 'tsplay/roles/lib/k3s/reset-script.js'
 
 const args = z.strictObject({
   action: z.enum(['look', 'remove']).describe('`look` only lists the items that `remove` deletes.'),

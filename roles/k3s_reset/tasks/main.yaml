@@ -15,7 +15,7 @@
   when: facts.api_vip === true
 
 - name: Remove the timer of the backups
-  include_role: { name: k3s_sqlite, tasks_from: remove-timer }
+  include_role: { name: k3s_backup, tasks_from: sqlite/remove-timer }
   when: facts.k3s.backup_timer === true
 
 - name: Look for k3s on the host
@@ -25,7 +25,7 @@
   register: k3s_reset_scan
 
 - name: Check that the host was identified, and show its volumes
-  include_role: { name: kube_reset, tasks_from: wiping }
+  include_role: { name: kube_remove, tasks_from: reset/wiping }
   when: k3s_reset_has_work
 
 - name: Remove the login user's kubeconfig

@@ -1,10 +1,10 @@
 import { pure } from 'tsplay'
 import { joinWords } from 'tsplay/kit'
-import { endpointOf } from 'tsplay/roles/kube_cluster/lib/address.js'
-import type { Text } from 'tsplay/roles/kube_cluster/lib/types.js'
-import type { Installation } from 'tsplay/roles/kube_ownership/lib/k3s/read.js'
-import { isMasked } from 'tsplay/roles/kube_ownership/lib/k3s/secrets.js'
-import { listOf } from 'tsplay/roles/kube_ownership/lib/k3s/settings.js'
+import { endpointOf } from 'tsplay/roles/lib/cluster/address.js'
+import type { Text } from 'tsplay/roles/lib/cluster/types.js'
+import type { Installation } from 'tsplay/roles/lib/ownership/k3s/read.js'
+import { isMasked } from 'tsplay/roles/lib/ownership/k3s/secrets.js'
+import { listOf } from 'tsplay/roles/lib/ownership/k3s/settings.js'
 
 /** Returns the k3s arguments for the etcd reset. If another installer set up the node, they are read from its service. */
 export const k3sResetArgs = pure(({ managed, flags }: Installation, given: string): string =>

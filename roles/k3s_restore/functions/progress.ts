@@ -1,12 +1,8 @@
 import { pure } from 'tsplay'
-import {
-  type InventoryHost,
-  matchHosts,
-  unidentifiedHosts,
-} from 'tsplay/roles/kube_cluster/lib/host-match.js'
-import { cordonLabel } from 'tsplay/roles/kube_cluster/lib/marks.js'
-import { recordAnnotation } from 'tsplay/roles/kube_cluster/lib/node-record.js'
-import type { Hosts, HostVars, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
+import { type InventoryHost, matchHosts, unidentifiedHosts } from 'tsplay/roles/lib/cluster/host-match.js'
+import { cordonLabel } from 'tsplay/roles/lib/cluster/marks.js'
+import { recordAnnotation } from 'tsplay/roles/lib/cluster/node-record.js'
+import type { Hosts, HostVars, TaskResult } from 'tsplay/roles/lib/cluster/types.js'
 
 /**
  * Parses the servers' records of their progress: `ID STAGE TIME`. The restored server goes through `begun` and `reset`; the

@@ -1,10 +1,10 @@
 import { pure } from 'tsplay'
 import { commandText, hostList, optionText } from 'tsplay/kit'
-import type { HostFacts } from 'tsplay/roles/k3s_cluster/lib/types.js'
-import { isSame, type Origin, originProblem } from 'tsplay/roles/kube_backup/lib/origin.js'
-import { isOlder } from 'tsplay/roles/kube_cluster/lib/releases.js'
-import type { Hosts, HostVars, TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
-import { parseToken } from 'tsplay/roles/kube_ownership/lib/k3s/token.js'
+import { isSame, type Origin, originProblem } from 'tsplay/roles/lib/backup/origin.js'
+import { isOlder } from 'tsplay/roles/lib/cluster/releases.js'
+import type { Hosts, HostVars, TaskResult, Text } from 'tsplay/roles/lib/cluster/types.js'
+import type { HostFacts } from 'tsplay/roles/lib/k3s/types.js'
+import { parseToken } from 'tsplay/roles/lib/ownership/k3s/token.js'
 
 const textOf = (result: { text?: string } | undefined): string | undefined => result?.text?.trim()
 

@@ -1,6 +1,6 @@
 import { pure } from 'tsplay'
-import { endpointOf } from 'tsplay/roles/kube_cluster/lib/address.js'
-import type { Installation } from 'tsplay/roles/kube_ownership/lib/k3s/read.js'
+import { endpointOf } from 'tsplay/roles/lib/cluster/address.js'
+import type { Installation } from 'tsplay/roles/lib/ownership/k3s/read.js'
 
 /** Whether a node joins no restored server. A node of another installer may have a load balancer that the inventory lacks. */
 export const k3sJoinsLostServer = pure(

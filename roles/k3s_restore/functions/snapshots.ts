@@ -1,7 +1,7 @@
 import { pure } from 'tsplay'
-import type { Results as BucketResults } from 'tsplay/roles/k3s_s3/interface.js'
-import type { Hosts, HostVars, TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
-import { type Snapshot, snapshotInS3, snapshotsInS3 } from '../lib/snapshots.js'
+import type { Results as BucketResults } from 'tsplay/roles/k3s_cluster/interface.js'
+import type { Hosts, HostVars, TaskResult, Text } from 'tsplay/roles/lib/cluster/types.js'
+import { type Snapshot, snapshotInS3, snapshotsInS3 } from 'tsplay/roles/lib/k3s/restore/snapshots.js'
 
 /** Returns each server's snapshot files, as input for the k3s_snapshots module. */
 export const k3sSnapshotServers = pure(

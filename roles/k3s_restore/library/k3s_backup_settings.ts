@@ -1,6 +1,6 @@
 import { defineControl, ModuleFailure, z } from 'tsplay'
 import { bool, existsSync, optionText, readFileSync, refusal, text } from 'tsplay/kit'
-import { compareWithBackup, savedSettings } from '../lib/settings.js'
+import { compareWithBackup, savedSettings } from 'tsplay/roles/lib/k3s/restore/settings.js'
 
 export const k3sBackupSettings = defineControl({
   name: 'k3s_backup_settings',

@@ -10,9 +10,9 @@ import {
   withCode,
   wrongSetting,
 } from 'tsplay/kit'
-import { alignColumns } from 'tsplay/roles/kube_cluster/lib/table.js'
-import { creationTime, latestSnapshot } from '../lib/latest.js'
-import { databaseCopies, scheduledCopies, withRelease } from '../lib/saved-data.js'
+import { alignColumns } from 'tsplay/roles/lib/cluster/table.js'
+import { creationTime, latestSnapshot } from 'tsplay/roles/lib/k3s/restore/latest.js'
+import { databaseCopies, scheduledCopies, withRelease } from 'tsplay/roles/lib/k3s/restore/saved-data.js'
 import {
   chooseSnapshot,
   interruptedSnapshot,
@@ -20,7 +20,7 @@ import {
   snapshotInS3,
   snapshotsOnDisk,
   tokenFileAt,
-} from '../lib/snapshots.js'
+} from 'tsplay/roles/lib/k3s/restore/snapshots.js'
 
 const server = z.strictObject({
   host: text,

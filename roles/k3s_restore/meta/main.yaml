@@ -1,4 +1,3 @@
 tsplay_version: 0.9.0-dev
 dependencies:
   - k3s_cluster
-  - k3s_s3

@@ -1,4 +1,4 @@
-- import_role: { name: k3s_s3, tasks_from: list }
+- import_role: { name: k3s_cluster, tasks_from: s3/list }
 
 - name: List the snapshots in S3 with the credentials of the host
   k3s_command: { argv: [etcd-snapshot, ls, --output, json], installation: <%= k3s_installation %> }

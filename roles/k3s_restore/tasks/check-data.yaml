@@ -9,7 +9,7 @@
     - name: Create a directory for the snapshot
       file: { path: <%= k3s_download_dir %>, state: directory, mode: '0700' }
 
-    - import_role: { name: k3s_s3, tasks_from: download }
+    - import_role: { name: k3s_cluster, tasks_from: s3/download }
       vars: { k3s_bucket_object: <%= k3s_snapshot.name %>, k3s_bucket_dest: <%= k3s_restore_source_path %> }
 
 - name: Copy the backup to the server

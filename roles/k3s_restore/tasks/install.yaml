@@ -16,7 +16,7 @@
   include_role: { name: k3s_service, tasks_from: configure }
   vars: { k3s_config: <%= k3s_new_config %> }
 
-- include_role: { name: k3s_scripts }
+- include_role: { name: k3s_service, tasks_from: scripts }
 
 - name: Load the new service
   systemd: { daemon_reload: true }

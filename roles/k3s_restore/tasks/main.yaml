@@ -16,7 +16,7 @@
   kube_refuse: { problems: "<%= kubeSurvivorProblems(k3s_restore_servers, ansible_play_hosts) %>" }
   run_once: true
 
-- include_role: { name: kube_survey, tasks_from: api }
+- include_role: { name: kube_cluster, tasks_from: survey/api }
   when: kube_cluster_info === null
 
 - name: Read the progress of an interrupted restore

@@ -16,7 +16,7 @@
     - import_role: { name: cgroup_driver }
       vars: *release
 
-    - import_role: { name: k3s_binary }
+    - import_role: { name: k3s_service, tasks_from: binary }
       vars: *release
 
 - import_tasks: firewall.yaml

@@ -7,6 +7,6 @@
   when: k3s_restore_changes_release
   register: k3s_restore_binary
 
-- include_role: { name: k3s_binary }
+- include_role: { name: k3s_service, tasks_from: binary }
   vars: { k3s_version: <%= k3s_restore_release %>, k3s_release: <%= k3s_restore_release %> }
   when: k3s_restore_changes_release && k3s_restore_binary.stdout.split(/\s/)[2] !== k3s_restore_release

@@ -1,6 +1,6 @@
-- include_role: { name: kube_ownership, tasks_from: remember-ca }
+- include_role: { name: kube_cluster, tasks_from: ownership/remember-ca }
 
-- include_role: { name: k3s_node_name }
+- include_role: { name: k3s_cluster, tasks_from: node-name }
 
 - include_role: { name: k3s_power, tasks_from: stopped.yaml }
   when: k3s_restore_needs_stop && !k3s_is_new_server

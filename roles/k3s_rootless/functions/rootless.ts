@@ -1,6 +1,6 @@
 import { pure } from 'tsplay'
-import type { HostFacts } from 'tsplay/roles/k3s_cluster/lib/types.js'
-import type { Hosts, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Hosts, Text } from 'tsplay/roles/lib/cluster/types.js'
+import type { HostFacts } from 'tsplay/roles/lib/k3s/types.js'
 
 /** Returns the reasons why k3s cannot run rootless on a host. */
 export const k3sRootlessProblems = pure(

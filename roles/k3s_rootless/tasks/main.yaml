@@ -22,7 +22,7 @@
 - import_tasks: user.yaml
 
 # Skip the release images: they belong in the user's data directory, which k3s creates itself.
-- include_role: { name: k3s_binary }
+- include_role: { name: k3s_service, tasks_from: binary }
   vars: { k3s_images: [] }
   when: vars.k3s_at_hand === undefined
 

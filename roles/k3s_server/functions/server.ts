@@ -1,6 +1,6 @@
 import { pure } from 'tsplay'
-import type { Hosts, Settings, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
-import type { Installation } from 'tsplay/roles/kube_ownership/lib/k3s/read.js'
+import type { Hosts, Settings, Text } from 'tsplay/roles/lib/cluster/types.js'
+import type { Installation } from 'tsplay/roles/lib/ownership/k3s/read.js'
 
 /** Returns the content of a server's config.yaml. */
 export const k3sServerConfig = pure(

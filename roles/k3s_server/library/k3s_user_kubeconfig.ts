@@ -1,7 +1,7 @@
 import { defineModule, z } from 'tsplay'
 import { joinWords, outputLines, outputText, sha256, shellScript, text } from 'tsplay/kit'
-import { printFile, readHostFiles } from 'tsplay/roles/kube_cluster/lib/host-files.js'
-import { identityArgument } from 'tsplay/roles/kube_cluster/lib/identity-argument.js'
+import { printFile, readHostFiles } from 'tsplay/roles/lib/cluster/host-files.js'
+import { identityArgument } from 'tsplay/roles/lib/cluster/identity-argument.js'
 import {
   bashrcLine,
   type Home,
@@ -10,7 +10,7 @@ import {
   planRemoval,
   recordName,
   spareName,
-} from '../lib/user-kubeconfig.js'
+} from 'tsplay/roles/lib/k3s/user-kubeconfig.js'
 
 const args = z.strictObject({
   admin: text.describe('The text of the kubeconfig of the server. Read it with `no_log`.'),

@@ -5,5 +5,5 @@
 
 - import_role: { name: k3s_service, tasks_from: compare }
 
-- include_role: { name: k3s_sqlite, tasks_from: check-schedule }
+- include_role: { name: k3s_backup, tasks_from: sqlite/check-schedule }
   when: Object.values(k3s_timer_settings).some(value => (value ?? null) !== null)

@@ -11,7 +11,7 @@
       <%= kube_running_servers.join(', ') %>: list an existing server first
 
 - name: Install the k3s binary, unless an earlier play has
-  include_role: { name: k3s_binary }
+  include_role: { name: k3s_service, tasks_from: binary }
   when: vars.k3s_at_hand === undefined
 
 - name: Read the cluster's token from a running server
@@ -23,7 +23,7 @@
   when: inventory_hostname === k3s_manifest_host && extra_manifests.length > 0
 
 - name: Give a new cluster your own CAs
-  include_role: { name: kube_ca }
+  include_role: { name: kube_cluster, tasks_from: ca }
   when: k3s_installs_custom_cas
 
 - name: Write config.yaml, start k3s, and wait until the node is Ready
@@ -31,7 +31,7 @@
 
 # If the external database already contains a cluster, that cluster's CAs replace the custom ones.
 - name: Check that the cluster uses your own CAs
-  include_role: { name: kube_ca, tasks_from: compare }
+  include_role: { name: kube_cluster, tasks_from: ca/compare }
   when: k3s_installs_custom_cas && k3s_external_database
 
 - name: Update the kubeconfigs

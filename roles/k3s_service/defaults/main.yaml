@@ -4,3 +4,6 @@ k3s_endpoint_timeout: <%= 30 * cluster_timeout_factor %>
 
 # Internal: an upgrade writes no configuration.
 k3s_keeps_files: false
+
+airgap_dir: null
+k3s_mirror: https://github.com/k3s-io/k3s/releases/download

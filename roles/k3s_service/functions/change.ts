@@ -1,7 +1,7 @@
 import { pure } from 'tsplay'
-import type { ServiceFile } from 'tsplay/roles/k3s_cluster/lib/types.js'
-import { type ServerAnswer, viewCluster } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
-import { dueOf } from '../lib/change.js'
+import { type ServerAnswer, viewCluster } from 'tsplay/roles/lib/cluster/cluster-view.js'
+import { dueOf } from 'tsplay/roles/lib/k3s/service/change.js'
+import type { ServiceFile } from 'tsplay/roles/lib/k3s/types.js'
 
 type Compared = { readonly results?: readonly { item: ServiceFile; differs?: string | null }[] }
 

@@ -1,5 +1,5 @@
 import { pure } from 'tsplay'
-import type { PodSecurity } from 'tsplay/roles/k3s_cluster/lib/types.js'
+import type { PodSecurity } from 'tsplay/roles/lib/k3s/types.js'
 
 /** Returns the kube-apiserver admission config, which sets the default Pod Security Standard for namespaces. */
 export const k3sAdmission = pure(({ k3s_pod_security: given }: { k3s_pod_security: PodSecurity | null }) => {

@@ -1,6 +1,6 @@
 import { pure } from 'tsplay'
-import type { HostFacts } from 'tsplay/roles/k3s_cluster/lib/types.js'
-import type { Hosts, HostVars, Settings, TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Hosts, HostVars, Settings, TaskResult, Text } from 'tsplay/roles/lib/cluster/types.js'
+import type { HostFacts } from 'tsplay/roles/lib/k3s/types.js'
 
 /** Returns the cluster's own addresses, which must bypass the proxy. */
 export const k3sUnproxied = pure(

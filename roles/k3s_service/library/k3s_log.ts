@@ -1,7 +1,7 @@
 import { defineModule, z } from 'tsplay'
 import { int, outputText, shellScript } from 'tsplay/kit'
-import { isCrashing } from '../lib/failures.js'
-import { logFunctions, logOf, logText, logValues, unit } from '../lib/log.js'
+import { isCrashing } from 'tsplay/roles/lib/k3s/service/failures.js'
+import { logFunctions, logOf, logText, logValues, unit } from 'tsplay/roles/lib/k3s/service/log.js'
 
 const args = z.strictObject({
   unit,

@@ -1,6 +1,6 @@
 import { defineModule, z } from 'tsplay'
 import { expandPath, findPath, joinWords, mustRun, outputText, path, shellScript } from 'tsplay/kit'
-import { unit } from '../lib/log.js'
+import { unit } from 'tsplay/roles/lib/k3s/service/log.js'
 
 const args = z.strictObject({
   unit,

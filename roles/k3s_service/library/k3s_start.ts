@@ -1,7 +1,7 @@
 import { defineModule, ModuleFailure, z } from 'tsplay'
 import { bool, outputText, seconds, service, shellScript, withCode } from 'tsplay/kit'
-import { logPatterns } from '../lib/failures.js'
-import { logFunctions, logValues, readLog, unit } from '../lib/log.js'
+import { logPatterns } from 'tsplay/roles/lib/k3s/service/failures.js'
+import { logFunctions, logValues, readLog, unit } from 'tsplay/roles/lib/k3s/service/log.js'
 
 const args = z.strictObject({
   unit,

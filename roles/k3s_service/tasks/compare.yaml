@@ -1,5 +1,5 @@
 # Sets k3s_due to what the node needs. Changes nothing.
-- include_role: { name: kube_survey, tasks_from: api }
+- include_role: { name: kube_cluster, tasks_from: survey/api }
   when: kube_cluster_info === null
 
 - include_role: { name: k3s_cluster, tasks_from: node-network }

@@ -1,4 +1,4 @@
-- include_role: { name: k3s_adopt, tasks_from: keep }
+- include_role: { name: k3s_cluster, tasks_from: adopt/keep }
   when: k3s_is_adopted && vars.k3s_former_files === undefined
 
 - name: Create the configuration directories

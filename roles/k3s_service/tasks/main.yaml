@@ -2,7 +2,7 @@
 
 # The bundled playbooks run these checks on all nodes up front, in which case they are skipped here.
 - name: Check that the settings of another installer are kept
-  include_role: { name: k3s_adopt }
+  include_role: { name: k3s_cluster, tasks_from: adopt }
   when: k3s_is_adopted && vars.k3s_losses === undefined
 
 - name: Check that k3s knows the new keys of config.yaml
@@ -32,4 +32,4 @@
   when: Object.keys(k3s_files).length > 0 || facts.k3s.files.length > 0
 
 - name: Install k3s-killall.sh and the uninstall script
-  import_role: { name: k3s_scripts }
+  import_role: { name: k3s_service, tasks_from: scripts }

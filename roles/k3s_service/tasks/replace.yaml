@@ -4,7 +4,7 @@
   delegate_to: <%= kube_api_host %>
 
 - name: Delete the former nodes, with their etcd members and passwords
-  script: <%= [role_path + '/../k3s_distribution/files/remove.sh', k3s_binary_path, k3s_removal_timeout, ...k3sNodeArguments(k3s_replaced_nodes)].map(quote).join(' ') %>
+  script: <%= [role_path + '/../k3s_cluster/files/remove.sh', k3s_binary_path, k3s_removal_timeout, ...k3sNodeArguments(k3s_replaced_nodes)].map(quote).join(' ') %>
   vars: { k3s_removal_timeout: <%= vars.cluster_member_timeout ?? 120 * cluster_timeout_factor %> }
   environment: { TIMEOUT_FACTOR: <%= cluster_timeout_factor %>, JOINING_AGENT: "<%= kube_is_server ? '' : k3s_node_name %>" }
   delegate_to: <%= kube_api_host %>

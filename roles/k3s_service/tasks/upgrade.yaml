@@ -3,7 +3,7 @@
   vars: { k3s_keeps_files: true }
   block:
     - name: Keep the name of the node
-      include_role: { name: k3s_node_name }
+      include_role: { name: k3s_cluster, tasks_from: node-name }
 
     - name: Decide what the node needs
       include_tasks: compare.yaml

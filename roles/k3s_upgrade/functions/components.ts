@@ -1,8 +1,8 @@
 import { pure } from 'tsplay'
 import type { Variables as K3sVariables } from 'tsplay/roles/k3s_cluster/interface.js'
-import type { Hosts, HostVars, Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
-import { disabledControllers, disabledNames } from 'tsplay/roles/kube_ownership/lib/k3s/components.js'
-import { componentPlan, type Removal } from '../lib/components/plan.js'
+import type { Hosts, HostVars, Settings } from 'tsplay/roles/lib/cluster/types.js'
+import { componentPlan, type Removal } from 'tsplay/roles/lib/k3s/upgrade/components/plan.js'
+import { disabledControllers, disabledNames } from 'tsplay/roles/lib/ownership/k3s/components.js'
 
 /** Returns the arguments of k3s_disabled_components for a server, or null if it disables nothing. */
 export const k3sDisabling = pure(

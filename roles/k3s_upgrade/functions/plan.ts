@@ -1,11 +1,11 @@
 import { pure } from 'tsplay'
 import type { Variables as K3sVariables } from 'tsplay/roles/k3s_cluster/interface.js'
-import type { ServerRelease } from 'tsplay/roles/k3s_cluster/lib/types.js'
-import type { Hosts, HostVars, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
-import type { PhaseName } from 'tsplay/roles/kube_state/lib/phase-names.js'
-import type { Change, Phase, Request } from 'tsplay/roles/kube_state/lib/request.js'
-import type { Spec } from 'tsplay/roles/kube_state/lib/spec.js'
-import type { State } from 'tsplay/roles/kube_state/lib/state.js'
+import type { Hosts, HostVars, Text } from 'tsplay/roles/lib/cluster/types.js'
+import type { ServerRelease } from 'tsplay/roles/lib/k3s/types.js'
+import type { PhaseName } from 'tsplay/roles/lib/state/phase-names.js'
+import type { Change, Phase, Request } from 'tsplay/roles/lib/state/request.js'
+import type { Spec } from 'tsplay/roles/lib/state/spec.js'
+import type { State } from 'tsplay/roles/lib/state/state.js'
 
 /** Returns what is known of the changes before the hosts are prepared: the releases, and which hosts join. */
 export const k3sCheckRequest = pure(

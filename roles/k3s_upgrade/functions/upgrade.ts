@@ -1,10 +1,10 @@
 import { pure } from 'tsplay'
 import { commandText, type Reason, wrongSetting } from 'tsplay/kit'
 import type { Variables as K3sVariables } from 'tsplay/roles/k3s_cluster/interface.js'
-import type { HostFacts, ServerRelease } from 'tsplay/roles/k3s_cluster/lib/types.js'
-import type { Hosts, HostVars, Settings, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
-import type { Installation } from 'tsplay/roles/kube_ownership/lib/k3s/read.js'
-import { neededKubeletArgs } from '../lib/cgroup-v1.js'
+import type { Hosts, HostVars, Settings, Text } from 'tsplay/roles/lib/cluster/types.js'
+import type { HostFacts, ServerRelease } from 'tsplay/roles/lib/k3s/types.js'
+import { neededKubeletArgs } from 'tsplay/roles/lib/k3s/upgrade/cgroup-v1.js'
+import type { Installation } from 'tsplay/roles/lib/ownership/k3s/read.js'
 
 /** Returns a server whose API is expected to respond, or null if no cluster can be running. */
 export const k3sUpgradeApiHost = pure(

@@ -1,12 +1,12 @@
 import { defineModule, type ProbeHost, z } from 'tsplay'
 import { findPath, outputLines, outputText, path, seconds, shellScript, text } from 'tsplay/kit'
-import { fileObjects } from 'tsplay/roles/kube_addons/lib/input/manifest.js'
-import { kubectl, kubectlLine } from 'tsplay/roles/kube_modules/lib/args.js'
-import { runKubectl } from 'tsplay/roles/kube_modules/lib/client.js'
-import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
-import { disablesFile } from 'tsplay/roles/kube_ownership/lib/k3s/components.js'
-import type { Removal } from '../lib/components/plan.js'
-import { readRemoval } from '../lib/components/read.js'
+import type { Removal } from 'tsplay/roles/lib/k3s/upgrade/components/plan.js'
+import { readRemoval } from 'tsplay/roles/lib/k3s/upgrade/components/read.js'
+import { kubectl, kubectlLine } from 'tsplay/roles/lib/kubernetes/args.js'
+import { runKubectl } from 'tsplay/roles/lib/kubernetes/client.js'
+import type { KubeObject } from 'tsplay/roles/lib/kubernetes/manifest.js'
+import { fileObjects } from 'tsplay/roles/lib/objects/input/manifest.js'
+import { disablesFile } from 'tsplay/roles/lib/ownership/k3s/components.js'
 
 const listFiles = shellScript(
   'k3s-list-manifests',

@@ -1,6 +1,6 @@
 import { defineControl, z } from 'tsplay'
 import { bool, text } from 'tsplay/kit'
-import { rollbackProblem } from '../lib/rollback.js'
+import { rollbackProblem } from 'tsplay/roles/lib/k3s/upgrade/rollback.js'
 
 export const k3sRollbackCheckModule = defineControl({
   name: 'k3s_rollback_check',

@@ -1,6 +1,6 @@
 import { defineControl, ModuleFailure, z } from 'tsplay'
 import { bool, name, problemText, reason, text } from 'tsplay/kit'
-import { checkChange } from '../lib/check.js'
+import { checkChange } from 'tsplay/roles/lib/k3s/upgrade/check.js'
 
 const release = text.nullable().describe('A k3s release; null if k3s is not installed, or does not change.')
 const config = z

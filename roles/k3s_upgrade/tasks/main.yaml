@@ -1,13 +1,13 @@
 - name: Survey the cluster
   when: kube_cluster_info === null
   block:
-    - include_role: { name: kube_ownership, tasks_from: ensure }
+    - include_role: { name: kube_cluster, tasks_from: ownership/ensure }
 
-    - include_role: { name: kube_survey, tasks_from: ensure }
+    - include_role: { name: kube_cluster, tasks_from: survey/ensure }
 
 # Check for lost settings first. Otherwise the later checks would report the symptoms instead of the cause.
 - name: Check that no setting of another installer is lost
-  include_role: { name: k3s_adopt }
+  include_role: { name: k3s_cluster, tasks_from: adopt }
   when: k3s_may_lose_settings
 
 # Each node checks this again in its turn, but by then others have changed.

@@ -17,3 +17,9 @@ k3s_addons_helm: null
 k3s_addons_has_helm: true
 # Whether to delete objects although no variable requests any.
 k3s_addons_prunes: true
+
+cluster_dns_nodes_per_replica: null
+cluster_dns_timeout: <%= 300 * cluster_timeout_factor %>
+
+# Internal: the callers set it.
+kube_traefik_applies: true

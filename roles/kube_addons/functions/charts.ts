@@ -1,10 +1,10 @@
 import { pure } from 'tsplay'
 import { combine, type Problem, wrongSetting } from 'tsplay/kit'
-import { kubeInventoryPath } from 'tsplay/roles/kube_cluster/functions/paths.js'
-import { inBothPlaces } from '../lib/chart/traefik-keys.js'
-import { type ChartItem as Chart, withChartFiles } from '../lib/input/chart-files.js'
-import { parseValues, valuesOf } from '../lib/input/scalars.js'
-import { valuesText } from '../lib/input/values-file.js'
+import { kubeInventoryPath } from 'tsplay/roles/kube_common/functions/paths.js'
+import { inBothPlaces } from 'tsplay/roles/lib/objects/chart/traefik-keys.js'
+import { type ChartItem as Chart, withChartFiles } from 'tsplay/roles/lib/objects/input/chart-files.js'
+import { parseValues, valuesOf } from 'tsplay/roles/lib/objects/input/scalars.js'
+import { valuesText } from 'tsplay/roles/lib/objects/input/values-file.js'
 
 /** Returns the items of `cluster_charts` with the content of their files, and the problems of the others. */
 export function kubeChartFiles(

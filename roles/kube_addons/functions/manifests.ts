@@ -12,14 +12,14 @@ import {
   statSync,
   wrongSetting,
 } from 'tsplay/kit'
-import { kubeInventoryPath } from 'tsplay/roles/kube_cluster/functions/paths.js'
-import type { LoopResult } from 'tsplay/roles/kube_cluster/lib/types.js'
-import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
-import { objectsIn, parseManifest } from '../lib/input/manifest.js'
-import { inlineOrigin, originOf } from '../lib/input/origin.js'
-import { knownTags } from '../lib/input/scalars.js'
-import { ignoredFields, type Source } from '../lib/input/source.js'
-import { isEncrypted } from '../lib/secrets/ciphertext.js'
+import { kubeInventoryPath } from 'tsplay/roles/kube_common/functions/paths.js'
+import type { LoopResult } from 'tsplay/roles/lib/cluster/types.js'
+import type { KubeObject } from 'tsplay/roles/lib/kubernetes/manifest.js'
+import { objectsIn, parseManifest } from 'tsplay/roles/lib/objects/input/manifest.js'
+import { inlineOrigin, originOf } from 'tsplay/roles/lib/objects/input/origin.js'
+import { knownTags } from 'tsplay/roles/lib/objects/input/scalars.js'
+import { ignoredFields, type Source } from 'tsplay/roles/lib/objects/input/source.js'
+import { isEncrypted } from 'tsplay/roles/lib/objects/secrets/ciphertext.js'
 
 /** An item of `cluster_manifests`. */
 export interface ManifestSource {

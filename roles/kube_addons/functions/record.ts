@@ -1,8 +1,8 @@
 import { posix } from 'node:path'
 import { pure } from 'tsplay'
-import { manifestKey } from '../lib/handover/initial.js'
-import { originOf } from '../lib/input/origin.js'
-import { readRecord } from '../lib/state/record.js'
+import { manifestKey } from 'tsplay/roles/lib/objects/handover/initial.js'
+import { originOf } from 'tsplay/roles/lib/objects/input/origin.js'
+import { readRecord } from 'tsplay/roles/lib/objects/state/record.js'
 
 /** k3s overwrites these files at each start, so their objects are its own. */
 const packaged = /^(ccm|coredns|gateway-api-crd|local-storage|rolebindings|runtimes|traefik)\.yaml$/

@@ -1,19 +1,25 @@
 import { defineModule, z } from 'tsplay'
 import { bool, independentReads, type Problem, problemText, refusal, seconds } from 'tsplay/kit'
-import { kubectl, kubectlLine } from 'tsplay/roles/kube_modules/lib/args.js'
-import { type Client, getObjects } from 'tsplay/roles/kube_modules/lib/client.js'
-import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
-import { isChartConfig, isHelmChart, isRelease, isWorkload, releaseOf } from '../lib/kinds.js'
-import { unfinishedProblem } from '../lib/plan/chart-problems.js'
-import { unfinishedState } from '../lib/plan/charts.js'
-import { hangingServices } from '../lib/plan/leaving-charts.js'
-import { isPolicyOnly } from '../lib/plan/ownership.js'
-import { loadRecord } from '../lib/run/record.js'
-import { hasSecretValues } from '../lib/secrets/chart-secrets.js'
-import { Cluster } from '../lib/state/cluster.js'
-import { readHeads } from '../lib/state/heads.js'
-import { jobError, jobOf, readJobs } from '../lib/state/jobs.js'
-import { listHelmCharts, readMore } from '../lib/state/survey.js'
+import { kubectl, kubectlLine } from 'tsplay/roles/lib/kubernetes/args.js'
+import { type Client, getObjects } from 'tsplay/roles/lib/kubernetes/client.js'
+import type { KubeObject } from 'tsplay/roles/lib/kubernetes/manifest.js'
+import {
+  isChartConfig,
+  isHelmChart,
+  isRelease,
+  isWorkload,
+  releaseOf,
+} from 'tsplay/roles/lib/objects/kinds.js'
+import { unfinishedProblem } from 'tsplay/roles/lib/objects/plan/chart-problems.js'
+import { unfinishedState } from 'tsplay/roles/lib/objects/plan/charts.js'
+import { hangingServices } from 'tsplay/roles/lib/objects/plan/leaving-charts.js'
+import { isPolicyOnly } from 'tsplay/roles/lib/objects/plan/ownership.js'
+import { loadRecord } from 'tsplay/roles/lib/objects/run/record.js'
+import { hasSecretValues } from 'tsplay/roles/lib/objects/secrets/chart-secrets.js'
+import { Cluster } from 'tsplay/roles/lib/objects/state/cluster.js'
+import { readHeads } from 'tsplay/roles/lib/objects/state/heads.js'
+import { jobError, jobOf, readJobs } from 'tsplay/roles/lib/objects/state/jobs.js'
+import { listHelmCharts, readMore } from 'tsplay/roles/lib/objects/state/survey.js'
 
 /** Helm creates a missing object again in any upgrade. */
 function repairOf(chart: KubeObject): string {

@@ -37,3 +37,8 @@ argument_specs:
       k3s_etcdctl_version: { type: str, description: 'The etcdctl version to install on servers with etcd, such as v3.5.21. Default: it is not installed.' }
       k3s_etcdctl_mirror: { type: str, default: 'https://github.com/etcd-io/etcd/releases/download', description: 'Base URL of the downloads: <mirror>/<version>/<file>. The files are verified with SHA256SUMS.' }
       k3s_etcdctl_dir: { type: path, description: 'A directory on your machine with etcd-VERSION-linux-ARCH.tar.gz and SHA256SUMS, instead of the mirror. Relative paths start in the directory of the inventory.' }
+  dns:
+    short_description: Scales CoreDNS with the number of nodes, and spreads it over them.
+    options:
+      cluster_dns_nodes_per_replica: { type: int, context: { place: first server }, description: 'CoreDNS gets a replica for every so many nodes. Default: tsplay does not scale it.' }
+      cluster_dns_timeout: { type: int, default: 300, description: 'How long to wait for the replicas of CoreDNS, in seconds.' }

@@ -1,9 +1,9 @@
 import { pure } from 'tsplay'
-import type { Identity } from 'tsplay/roles/kube_cluster/lib/identity.js'
-import { inventoryDigest } from 'tsplay/roles/kube_cluster/lib/inventory-digest.js'
-import type { Hosts } from 'tsplay/roles/kube_cluster/lib/types.js'
-import { type Origin, originProblem } from '../lib/origin.js'
-import { stagingName } from '../lib/pruning.js'
+import { type Origin, originProblem } from 'tsplay/roles/lib/backup/origin.js'
+import { stagingName } from 'tsplay/roles/lib/backup/pruning.js'
+import type { Identity } from 'tsplay/roles/lib/cluster/identity.js'
+import { inventoryDigest } from 'tsplay/roles/lib/cluster/inventory-digest.js'
+import type { Hosts } from 'tsplay/roles/lib/cluster/types.js'
 
 export const kubeBackupStagingName = pure(stagingName)
 

@@ -1,6 +1,6 @@
 import { pure } from 'tsplay'
-import { backupCommand, commandWithEtcd } from '../lib/command.js'
-import { manifestHead } from '../lib/manifest-head.js'
+import { backupCommand, commandWithEtcd } from 'tsplay/roles/lib/backup/command.js'
+import { manifestHead } from 'tsplay/roles/lib/backup/manifest-head.js'
 
 export const kubeBackupCommand = pure(backupCommand)
 

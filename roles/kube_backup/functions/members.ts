@@ -1,8 +1,8 @@
 import { readFileSync } from 'tsplay/kit'
-import type { Identity } from 'tsplay/roles/kube_cluster/lib/identity.js'
-import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
-import type { Results as OwnershipResults } from 'tsplay/roles/kube_ownership/interface.js'
-import { identityOfBackup, isSame } from '../lib/origin.js'
+import type { Results as OwnershipResults } from 'tsplay/roles/kube_cluster/interface.js'
+import { identityOfBackup, isSame } from 'tsplay/roles/lib/backup/origin.js'
+import type { Identity } from 'tsplay/roles/lib/cluster/identity.js'
+import type { Hosts, HostVars } from 'tsplay/roles/lib/cluster/types.js'
 
 /** Whether one of the hosts belongs to the cluster of a backup. */
 export function kubeHasBackupCa(

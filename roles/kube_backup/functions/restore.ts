@@ -1,6 +1,6 @@
 import { pure } from 'tsplay'
-import type { Hosts, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
-import type { Phase, Request } from 'tsplay/roles/kube_state/lib/request.js'
+import type { Hosts, Text } from 'tsplay/roles/lib/cluster/types.js'
+import type { Phase, Request } from 'tsplay/roles/lib/state/request.js'
 
 /** Returns the changes of a restore. `time` is that of the data, if it is known. */
 export const kubeRestoreRequest = pure(

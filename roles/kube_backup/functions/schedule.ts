@@ -1,8 +1,8 @@
 import { pure } from 'tsplay'
-import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
-import type { Results } from 'tsplay/roles/kube_distribution/interface.js'
-import { scheduleOf, scheduleProblems } from '../lib/schedule.js'
-import { timerUnits } from '../lib/timer.js'
+import type { Results } from 'tsplay/roles/kube_cluster/interface.js'
+import { scheduleOf, scheduleProblems } from 'tsplay/roles/lib/backup/schedule.js'
+import { timerUnits } from 'tsplay/roles/lib/backup/timer.js'
+import type { Hosts, HostVars } from 'tsplay/roles/lib/cluster/types.js'
 
 export const kubeScheduleProblems = pure(scheduleProblems)
 

@@ -1,6 +1,6 @@
 import { defineControl, ModuleFailure, z } from 'tsplay'
 import { path, refusal } from 'tsplay/kit'
-import { isTracked } from '../lib/key-directories.js'
+import { isTracked } from 'tsplay/roles/lib/backup/key-directories.js'
 
 export const kubeCheckUntracked = defineControl({
   name: 'kube_check_untracked',

@@ -6,13 +6,9 @@ import {
   mebibytes,
   parseDisks,
   spaceProblems,
-} from 'tsplay/roles/kube_cluster/lib/disks.js'
-import {
-  gatewayCommand,
-  gatewayFunction,
-  parseMemberStatus,
-} from 'tsplay/roles/kube_cluster/lib/etcd-gateway.js'
-import { kubectl } from 'tsplay/roles/kube_modules/lib/args.js'
+} from 'tsplay/roles/lib/cluster/disks.js'
+import { gatewayCommand, gatewayFunction, parseMemberStatus } from 'tsplay/roles/lib/cluster/etcd-gateway.js'
+import { kubectl } from 'tsplay/roles/lib/kubernetes/args.js'
 
 const args = z.strictObject({
   distribution: z.enum(['k3s', 'kubeadm']).describe('The distribution.'),

@@ -1,8 +1,8 @@
 import { defineControl, z } from 'tsplay'
 import { int, path, readdirSync, text } from 'tsplay/kit'
-import { identityArgument } from 'tsplay/roles/kube_cluster/lib/identity-argument.js'
-import { identityOfBackup } from '../lib/origin.js'
-import { planPruning } from '../lib/pruning.js'
+import { identityOfBackup } from 'tsplay/roles/lib/backup/origin.js'
+import { planPruning } from 'tsplay/roles/lib/backup/pruning.js'
+import { identityArgument } from 'tsplay/roles/lib/cluster/identity-argument.js'
 
 export const kubeExpiredBackups = defineControl({
   name: 'kube_expired_backups',

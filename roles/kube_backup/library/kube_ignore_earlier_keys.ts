@@ -1,6 +1,6 @@
 import { defineControl, z } from 'tsplay'
-import { kubeControllerPath } from 'tsplay/roles/kube_cluster/functions/paths.js'
-import { exposureWarning, ignoreEarlier, layouts } from '../lib/key-directories.js'
+import { kubeControllerPath } from 'tsplay/roles/kube_common/functions/paths.js'
+import { exposureWarning, ignoreEarlier, layouts } from 'tsplay/roles/lib/backup/key-directories.js'
 
 export const kubeIgnoreEarlierKeys = defineControl({
   name: 'kube_ignore_earlier_keys',

@@ -8,7 +8,7 @@ import {
   ignoreDirectory,
   isExposed,
   layouts,
-} from '../lib/key-directories.js'
+} from 'tsplay/roles/lib/backup/key-directories.js'
 
 export const kubeIgnoreKeys = defineControl({
   name: 'kube_ignore_keys',

@@ -1,7 +1,7 @@
 import { defineModule, z } from 'tsplay'
 import { bool, commandText, outputText, shellScript, text } from 'tsplay/kit'
-import { parseInterval } from '../lib/interval.js'
-import { scheduleFailure } from '../lib/schedule.js'
+import { parseInterval } from 'tsplay/roles/lib/backup/interval.js'
+import { scheduleFailure } from 'tsplay/roles/lib/backup/schedule.js'
 
 /** The exit status of both scripts `scheduled.sh`. */
 const noSpaceStatus = 75

@@ -1,6 +1,6 @@
 import { defineModule, ModuleFailure, z } from 'tsplay'
 import { int, joinWords, outputText, path, refusal, shellScript, sumBy } from 'tsplay/kit'
-import { diskFunction, freeSpace, parseDisks, spaceProblems } from 'tsplay/roles/kube_cluster/lib/disks.js'
+import { diskFunction, freeSpace, parseDisks, spaceProblems } from 'tsplay/roles/lib/cluster/disks.js'
 
 const script = shellScript(
   'kube-space',

@@ -1,7 +1,7 @@
 import { gzipSync } from 'node:zlib'
 import { defineControl, ModuleFailure, z } from 'tsplay'
 import { optionText, path, refusal, replaceFile, reveal, Secret, tarOfTexts, text } from 'tsplay/kit'
-import { bundleFiles } from '../lib/files.js'
+import { bundleFiles } from 'tsplay/roles/lib/status/bundle/files.js'
 
 export const kubeBundle = defineControl({
   name: 'kube_bundle',

@@ -1,6 +1,6 @@
 import { defineModule, z } from 'tsplay'
 import { outputText, path, Secret, seconds } from 'tsplay/kit'
-import { collectScript } from '../lib/collect.js'
+import { collectScript } from 'tsplay/roles/lib/status/bundle/collect.js'
 
 export const kubeEvidence = defineModule({
   name: 'kube_evidence',

@@ -1,2 +1,6 @@
 tsplay_version: 0.9.0-dev
-checks: [kubeSafetyFindings]
+# k3s_cluster and kubeadm_cluster define the variables that kube_common/vars/main/record.yaml reads.
+dependencies:
+  - kube_common
+  - { role: k3s_cluster, when: kube_distribution === 'k3s' }
+  - { role: kubeadm_cluster, when: kube_distribution === 'kubeadm' }

@@ -1,6 +1,6 @@
 import { pure } from 'tsplay'
-import type { TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
-import { kubeconfigProblem, kubeconfigText } from '../lib/file.js'
+import { kubeconfigProblem, kubeconfigText } from 'tsplay/roles/lib/access/file.js'
+import type { TaskResult } from 'tsplay/roles/lib/cluster/types.js'
 
 /** Returns why the file on the controller is not a kubeconfig, or null. A missing file is an empty one. */
 export const kubeKubeconfigProblem = pure(

@@ -1,8 +1,8 @@
 import { defineControl, ModuleFailure, z } from 'tsplay'
 import { bool, text } from 'tsplay/kit'
-import { inventoryDigest } from 'tsplay/roles/kube_cluster/lib/inventory-digest.js'
-import { clientUrlRule, isClientUrl } from 'tsplay/roles/kube_inventory/lib/client-url.js'
-import { addCluster } from '../lib/kubeconfig.js'
+import { addCluster } from 'tsplay/roles/lib/access/kubeconfig.js'
+import { inventoryDigest } from 'tsplay/roles/lib/cluster/inventory-digest.js'
+import { clientUrlRule, isClientUrl } from 'tsplay/roles/lib/inventory/client-url.js'
 
 const entries = z.array(z.looseObject({ name: text })).nullish()
 const kubeconfig = z.looseObject({

@@ -1,9 +1,9 @@
 import { pure } from 'tsplay'
-import { kubeControllerPath } from 'tsplay/roles/kube_cluster/functions/paths.js'
-import type { Variables as ClusterVariables } from 'tsplay/roles/kube_cluster/interface.js'
-import type { HostVars, Removal, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
-import { isSeenDown } from 'tsplay/roles/kube_node/lib/readiness.js'
-import type { State } from 'tsplay/roles/kube_state/lib/state.js'
+import { kubeControllerPath } from 'tsplay/roles/kube_common/functions/paths.js'
+import type { Variables as ClusterVariables } from 'tsplay/roles/kube_common/interface.js'
+import type { HostVars, Removal, Text } from 'tsplay/roles/lib/cluster/types.js'
+import { isSeenDown } from 'tsplay/roles/lib/node/readiness.js'
+import type { State } from 'tsplay/roles/lib/state/state.js'
 import type { Params } from '../interface.js'
 
 const withTimeout = (options: object, timeout: number | string | null): object =>

@@ -1,12 +1,12 @@
 import { pure } from 'tsplay'
 import { commandText } from 'tsplay/kit'
-import type { KnownNode } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
-import { alignColumns } from 'tsplay/roles/kube_cluster/lib/table.js'
-import type { Hosts } from 'tsplay/roles/kube_cluster/lib/types.js'
-import type { Change, Phase } from 'tsplay/roles/kube_state/lib/request.js'
-import type { Marks, Spec } from 'tsplay/roles/kube_state/lib/spec.js'
-import type { State } from 'tsplay/roles/kube_state/lib/state.js'
-import { markChanges } from '../lib/marks.js'
+import type { KnownNode } from 'tsplay/roles/lib/cluster/cluster-view.js'
+import { alignColumns } from 'tsplay/roles/lib/cluster/table.js'
+import type { Hosts } from 'tsplay/roles/lib/cluster/types.js'
+import { markChanges } from 'tsplay/roles/lib/node/marks.js'
+import type { Change, Phase } from 'tsplay/roles/lib/state/request.js'
+import type { Marks, Spec } from 'tsplay/roles/lib/state/spec.js'
+import type { State } from 'tsplay/roles/lib/state/state.js'
 
 export const kubeMarkChanges = pure(markChanges)
 

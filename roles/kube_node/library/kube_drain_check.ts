@@ -1,6 +1,6 @@
 import { defineControl, ModuleFailure, z } from 'tsplay'
 import { didYouMean, type Problem, path, wrongSetting } from 'tsplay/kit'
-import { drainArgs } from 'tsplay/roles/kube_modules/lib/node-args.js'
+import { drainArgs } from 'tsplay/roles/lib/kubernetes/node-args.js'
 
 const setting = 'cluster_drain'
 const optionNames = Object.keys(drainArgs.shape)

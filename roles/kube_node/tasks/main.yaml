@@ -1,5 +1,5 @@
 # Updates the labels and taints of registered nodes, and uncordons nodes that an interrupted upgrade left cordoned.
-- include_role: { name: kube_survey, tasks_from: api }
+- include_role: { name: kube_cluster, tasks_from: survey/api }
   when: vars.kube_nodes_are_current !== true
 
 - name: Check that a server answers

@@ -1,8 +1,8 @@
 import { relative } from 'node:path'
 import { pure } from 'tsplay'
 import { commandLine, joinWords } from 'tsplay/kit'
-import { kubeControllerPath } from 'tsplay/roles/kube_cluster/functions/paths.js'
-import type { Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import { kubeControllerPath } from 'tsplay/roles/kube_common/functions/paths.js'
+import type { Text } from 'tsplay/roles/lib/cluster/types.js'
 
 const shellWord = (word: string): string => (/^[\w@+=:,./-]+$/.test(word) ? word : joinWords([word]))
 

@@ -1,18 +1,25 @@
 import { pure } from 'tsplay'
-import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
-import type { PhaseName } from 'tsplay/roles/kube_state/lib/phase-names.js'
-import type { Change, Phase } from 'tsplay/roles/kube_state/lib/request.js'
-import type { Spec } from 'tsplay/roles/kube_state/lib/spec.js'
-import type { State } from 'tsplay/roles/kube_state/lib/state.js'
-import { agentLimit, batchesOf } from '../lib/batches.js'
-import { clusterOf } from '../lib/cluster.js'
-import { outlineOf } from '../lib/outline.js'
-import { sharedSettings } from '../lib/own-settings.js'
-import type { Plan } from '../lib/plan.js'
-import { oldDataProblems } from '../lib/rules/restore.js'
-import { type Extras, entriesOf, type Recorded, type Summary, stepsOf, summaryOf } from '../lib/summary.js'
-import { actionText, planLines } from '../lib/text.js'
-import type { Turn } from '../lib/turns.js'
+import type { Hosts, HostVars } from 'tsplay/roles/lib/cluster/types.js'
+import { agentLimit, batchesOf } from 'tsplay/roles/lib/plan/batches.js'
+import { clusterOf } from 'tsplay/roles/lib/plan/cluster.js'
+import { outlineOf } from 'tsplay/roles/lib/plan/outline.js'
+import { sharedSettings } from 'tsplay/roles/lib/plan/own-settings.js'
+import type { Plan } from 'tsplay/roles/lib/plan/plan.js'
+import { oldDataProblems } from 'tsplay/roles/lib/plan/rules/restore.js'
+import {
+  type Extras,
+  entriesOf,
+  type Recorded,
+  type Summary,
+  stepsOf,
+  summaryOf,
+} from 'tsplay/roles/lib/plan/summary.js'
+import { actionText, planLines } from 'tsplay/roles/lib/plan/text.js'
+import type { Turn } from 'tsplay/roles/lib/plan/turns.js'
+import type { PhaseName } from 'tsplay/roles/lib/state/phase-names.js'
+import type { Change, Phase } from 'tsplay/roles/lib/state/request.js'
+import type { Spec } from 'tsplay/roles/lib/state/spec.js'
+import type { State } from 'tsplay/roles/lib/state/state.js'
 
 /** The result of the module kube_plan. It has no batches if the task failed. */
 type Registered = Partial<Plan> & { readonly time?: number }

@@ -1,9 +1,9 @@
 /** The rules that tasks pass to kube_refuse. */
 import { pure } from 'tsplay'
-import { newTokenProblems } from '../lib/rules/quorum.js'
-import { overwriteProblems, survivorProblems } from '../lib/rules/restore.js'
-import { runtimeProblems } from '../lib/rules/runtime.js'
-import { allServersProblems } from '../lib/rules/servers.js'
+import { newTokenProblems } from 'tsplay/roles/lib/plan/rules/quorum.js'
+import { overwriteProblems, survivorProblems } from 'tsplay/roles/lib/plan/rules/restore.js'
+import { runtimeProblems } from 'tsplay/roles/lib/plan/rules/runtime.js'
+import { allServersProblems } from 'tsplay/roles/lib/plan/rules/servers.js'
 
 export const kubeAllServersProblems = pure(allServersProblems)
 export const kubeNewTokenProblems = pure(newTokenProblems)

@@ -1,7 +1,7 @@
 import { type Control, defineControl, z } from 'tsplay'
 import { documentedVariables } from 'tsplay/kit'
-import { isGiven } from 'tsplay/roles/kube_cluster/lib/given.js'
-import { settingLines, showsValue } from '../lib/own-settings.js'
+import { isGiven } from 'tsplay/roles/lib/cluster/given.js'
+import { settingLines, showsValue } from 'tsplay/roles/lib/plan/own-settings.js'
 
 /** The names of `token` in other installers. */
 const tokensOfOthers = ['k3s_token', 'k3s_control_token']

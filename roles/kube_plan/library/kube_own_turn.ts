@@ -1,10 +1,10 @@
 import { defineControl, z } from 'tsplay'
-import type { Change } from 'tsplay/roles/kube_state/lib/request.js'
-import { clusterArguments, typed } from '../lib/arguments.js'
-import { clusterOf } from '../lib/cluster.js'
-import { withEntries } from '../lib/record.js'
-import { entriesOf } from '../lib/summary.js'
-import { schedule } from '../lib/turns.js'
+import { clusterArguments, typed } from 'tsplay/roles/lib/plan/arguments.js'
+import { clusterOf } from 'tsplay/roles/lib/plan/cluster.js'
+import { withEntries } from 'tsplay/roles/lib/plan/record.js'
+import { entriesOf } from 'tsplay/roles/lib/plan/summary.js'
+import { schedule } from 'tsplay/roles/lib/plan/turns.js'
+import type { Change } from 'tsplay/roles/lib/state/request.js'
 
 export const kubeOwnTurn = defineControl({
   name: 'kube_own_turn',
@@ -17,7 +17,7 @@ export const kubeOwnTurn = defineControl({
   },
   args: z.strictObject({
     ...clusterArguments,
-    change: typed<Omit<Change, 'host'>>('See `Change` in kube_state/lib/request.ts.'),
+    change: typed<Omit<Change, 'host'>>('See `Change` in lib/state/request.ts.'),
   }),
   sets: ['kube_own_turn', 'kube_plan_steps'],
   run({ spec, state, change }, control) {

@@ -1,11 +1,11 @@
 import { defineControl, ModuleFailure, z } from 'tsplay'
 import { bool } from 'tsplay/kit'
-import type { Request } from 'tsplay/roles/kube_state/lib/request.js'
-import type { State } from 'tsplay/roles/kube_state/lib/state.js'
-import { clusterArguments, typed } from '../lib/arguments.js'
-import { planOf } from '../lib/plan.js'
-import { now } from '../lib/record.js'
-import type { Summary } from '../lib/summary.js'
+import { clusterArguments, typed } from 'tsplay/roles/lib/plan/arguments.js'
+import { planOf } from 'tsplay/roles/lib/plan/plan.js'
+import { now } from 'tsplay/roles/lib/plan/record.js'
+import type { Summary } from 'tsplay/roles/lib/plan/summary.js'
+import type { Request } from 'tsplay/roles/lib/state/request.js'
+import type { State } from 'tsplay/roles/lib/state/state.js'
 
 export const kubePlan = defineControl({
   name: 'kube_plan',
@@ -19,7 +19,7 @@ export const kubePlan = defineControl({
   },
   args: z.strictObject({
     ...clusterArguments,
-    request: typed<Request>('The changes, by phase: see `Request` in kube_state/lib/request.ts.'),
+    request: typed<Request>('The changes, by phase: see `Request` in lib/state/request.ts.'),
     absent: typed<State['absent']>('The agents that do not answer.').optional(),
     volumes: typed<State['volumes']>('The volumes of the cluster.').optional(),
     silenced: typed<State['silenced']>('The nodes that have stopped reporting.').optional(),

@@ -1,8 +1,8 @@
 import { defineControl, ModuleFailure, z } from 'tsplay'
 import { bool, problemText, reason, text, withDefaultCode } from 'tsplay/kit'
-import { setting } from '../lib/arguments.js'
-import { deletionProblems } from '../lib/rules/approval.js'
-import type { Extras } from '../lib/summary.js'
+import { setting } from 'tsplay/roles/lib/plan/arguments.js'
+import { deletionProblems } from 'tsplay/roles/lib/plan/rules/approval.js'
+import type { Extras } from 'tsplay/roles/lib/plan/summary.js'
 
 export const kubePlanExtras = defineControl({
   name: 'kube_plan_extras',

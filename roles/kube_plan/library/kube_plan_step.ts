@@ -1,8 +1,8 @@
 import { defineControl, z } from 'tsplay'
 import { text } from 'tsplay/kit'
-import { actions } from 'tsplay/roles/kube_state/lib/request.js'
-import { setting } from '../lib/arguments.js'
-import { withEntries } from '../lib/record.js'
+import { setting } from 'tsplay/roles/lib/plan/arguments.js'
+import { withEntries } from 'tsplay/roles/lib/plan/record.js'
+import { actions } from 'tsplay/roles/lib/state/request.js'
 
 export const kubePlanStep = defineControl({
   name: 'kube_plan_step',

@@ -5,7 +5,7 @@
   when: kube_plan.needs.includes('silenced')
   register: kube_silence
 
-- include_role: { name: kube_volumes }
+- include_role: { name: kube_cluster, tasks_from: volumes }
   vars: { kube_volumes_host: <%= kube_api_host %> }
   when: kube_plan.needs.includes('volumes')
 

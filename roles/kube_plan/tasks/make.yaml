@@ -1,6 +1,6 @@
 - import_tasks: decide.yaml
 
-- include_role: { name: kube_skip, tasks_from: mark }
+- include_role: { name: kube_cluster, tasks_from: skip/mark }
   when: "!ansible_check_mode && kube_plan.skips.length > 0"
 
 - name: Describe the settings of a new cluster

@@ -1,7 +1,7 @@
 import { pure } from 'tsplay'
-import type { KnownNode } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
-import { cordonLabel } from 'tsplay/roles/kube_cluster/lib/marks.js'
-import type { Change } from 'tsplay/roles/kube_state/lib/request.js'
+import type { KnownNode } from 'tsplay/roles/lib/cluster/cluster-view.js'
+import { cordonLabel } from 'tsplay/roles/lib/cluster/marks.js'
+import type { Change } from 'tsplay/roles/lib/state/request.js'
 
 interface Found {
   readonly installed: boolean

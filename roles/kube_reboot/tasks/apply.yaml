@@ -1,10 +1,10 @@
-- include_role: { name: kube_patch, tasks_from: install }
+- include_role: { name: kube_reboot, tasks_from: patch/install }
   when: kube_updates?.due === true
 
 - name: Reboot the node
   when: kube_reboot_change.action !== 'wait' && (kube_updates === null || vars.kube_patch_reboot.stdout !== '')
   block:
-    - include_role: { name: kube_distribution, tasks_from: before-reboot }
+    - include_role: { name: kube_cluster, tasks_from: steps/before-reboot }
       when: "!kube_reboots_member"
 
     - name: Reboot the host
@@ -18,7 +18,7 @@
       environment: { file: <%= kube_reboot_file %> }
       changed_when: false
 
-- include_role: { name: kube_distribution, tasks_from: after-reboot }
+- include_role: { name: kube_cluster, tasks_from: steps/after-reboot }
   when: "!kube_reboots_member"
 
 - name: Read the boot time

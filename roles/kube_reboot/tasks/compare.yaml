@@ -1,4 +1,4 @@
-- include_role: { name: kube_survey, tasks_from: api }
+- include_role: { name: kube_cluster, tasks_from: survey/api }
   when: kube_cluster_info === null && !kube_reboots_member
 
 - name: Check that the cluster is up and the node is registered

@@ -11,5 +11,5 @@
 - include_tasks: apply.yaml
   when: kube_reboot_change !== null && kube_reboots_member
 
-- include_role: { name: kube_patch, tasks_from: finish }
+- include_role: { name: kube_reboot, tasks_from: patch/finish }
   when: kube_updates?.due === true

@@ -15,3 +15,8 @@ kube_remove_before_joins: <%= vars.kube_replacement !== undefined && (vars.kube_
 kube_not_removed: []
 # Nodes that must be Ready while others leave.
 kube_remove_successors: []
+
+cluster_scale_pool: null
+cluster_scale_replicas: null
+cluster_scale_prune: false
+cluster_scale_old: []

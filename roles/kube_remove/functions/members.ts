@@ -1,6 +1,6 @@
 import { pure } from 'tsplay'
-import type { ClusterNode } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
-import type { HostState } from 'tsplay/roles/kube_state/lib/state.js'
+import type { ClusterNode } from 'tsplay/roles/lib/cluster/cluster-view.js'
+import type { HostState } from 'tsplay/roles/lib/state/state.js'
 
 interface Removal {
   readonly nodes: readonly Pick<ClusterNode, 'host' | 'etcd' | 'ready' | 'voter'>[]

@@ -1,8 +1,8 @@
 import { pure } from 'tsplay'
 import { type Problem, refusal, withCode } from 'tsplay/kit'
-import { cordonLabel } from 'tsplay/roles/kube_cluster/lib/marks.js'
-import type { LeavingNode, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
-import { isSeenDown } from 'tsplay/roles/kube_node/lib/readiness.js'
+import { cordonLabel } from 'tsplay/roles/lib/cluster/marks.js'
+import type { LeavingNode, TaskResult } from 'tsplay/roles/lib/cluster/types.js'
+import { isSeenDown } from 'tsplay/roles/lib/node/readiness.js'
 
 interface Node {
   readonly name: string

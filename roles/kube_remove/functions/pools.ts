@@ -1,5 +1,5 @@
 import { pure } from 'tsplay'
-import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Hosts, HostVars } from 'tsplay/roles/lib/cluster/types.js'
 
 /** Returns a map from each reachable host to a boolean: true if the distribution is configured on that host. */
 export const kubeInstalledHosts = pure(

@@ -1,6 +1,6 @@
 import { pure } from 'tsplay'
-import type { Variables as ClusterVariables } from 'tsplay/roles/kube_cluster/interface.js'
-import type { Hosts, HostVars, Removal, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Variables as ClusterVariables } from 'tsplay/roles/kube_common/interface.js'
+import type { Hosts, HostVars, Removal, Text } from 'tsplay/roles/lib/cluster/types.js'
 
 /** Returns the cluster's hosts after the change. Includes agentless servers, since the API may not list one that is down. */
 export const kubeNodeHosts = pure(

@@ -1,8 +1,8 @@
 import { pure } from 'tsplay'
-import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
-import type { Results as OwnershipResults } from 'tsplay/roles/kube_ownership/interface.js'
-import type { Change, Phase, Request } from 'tsplay/roles/kube_state/lib/request.js'
-import type { LeavingNode } from '../lib/leaving.js'
+import type { Results as OwnershipResults } from 'tsplay/roles/kube_cluster/interface.js'
+import type { Hosts, HostVars } from 'tsplay/roles/lib/cluster/types.js'
+import type { LeavingNode } from 'tsplay/roles/lib/membership/leaving.js'
+import type { Change, Phase, Request } from 'tsplay/roles/lib/state/request.js'
 
 interface Options {
   /** The result of kube_scale_plan, if the playbook scales. */

@@ -5,8 +5,8 @@ import {
   errorsArgument,
   hostsArgument,
   viewOf,
-} from 'tsplay/roles/kube_cluster/lib/cluster-args.js'
-import { planRemoval } from '../lib/removal.js'
+} from 'tsplay/roles/lib/cluster/cluster-args.js'
+import { planRemoval } from 'tsplay/roles/lib/membership/removal.js'
 
 export const kubeRemovalPlanModule = defineControl({
   name: 'kube_removal_plan',

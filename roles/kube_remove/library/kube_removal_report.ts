@@ -1,8 +1,8 @@
 import { defineControl, z } from 'tsplay'
 import { bool, name, text } from 'tsplay/kit'
-import { answersArgument, hostsArgument, viewOf } from 'tsplay/roles/kube_cluster/lib/cluster-args.js'
-import { isGiven } from 'tsplay/roles/kube_cluster/lib/given.js'
-import { reportRemoval } from '../lib/removal-report.js'
+import { answersArgument, hostsArgument, viewOf } from 'tsplay/roles/lib/cluster/cluster-args.js'
+import { isGiven } from 'tsplay/roles/lib/cluster/given.js'
+import { reportRemoval } from 'tsplay/roles/lib/membership/removal-report.js'
 
 export const kubeRemovalReportModule = defineControl({
   name: 'kube_removal_report',

@@ -6,9 +6,9 @@ import {
   hostsArgument,
   sizesArgument,
   viewOf,
-} from 'tsplay/roles/kube_cluster/lib/cluster-args.js'
-import { doubtfulFirst } from 'tsplay/roles/kube_skip/lib/doubt.js'
-import { beyondSize, sizesProblem, spareWithoutApi } from '../lib/pool-sizes.js'
+} from 'tsplay/roles/lib/cluster/cluster-args.js'
+import { beyondSize, sizesProblem, spareWithoutApi } from 'tsplay/roles/lib/membership/pool-sizes.js'
+import { doubtfulFirst } from 'tsplay/roles/lib/state/skip/doubt.js'
 
 export const kubeSpareHostsModule = defineControl({
   name: 'kube_spare_hosts',

@@ -1,5 +1,5 @@
 # Runs on a host that is being removed. Also gathers the facts that the `wipe` step needs.
-- include_role: { name: kube_ownership, tasks_from: ensure }
+- include_role: { name: kube_cluster, tasks_from: ownership/ensure }
   when: vars.kube_owner?.reason !== null
 
 - name: Check that the host can be reached
@@ -7,7 +7,7 @@
   ignore_unreachable: true
   register: kube_leaving_facts
 
-- include_role: { name: kube_reset, tasks_from: identified }
+- include_role: { name: kube_remove, tasks_from: reset/identified }
   when: kube_leaving_facts.unreachable !== true
 
 - name: Check that the installation belongs to the node

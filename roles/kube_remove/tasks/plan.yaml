@@ -21,7 +21,7 @@
       beforeJoins: <%= kube_remove_before_joins %>
   run_once: true
 
-# The rules are in kube_plan/lib/rules/: volumes, quorum, ownership, skipped and approval.
+# The rules are in lib/plan/rules/: volumes, quorum, ownership, skipped and approval.
 - name: Refuse a removal that loses a volume or the quorum, or that was not approved
   import_role: { name: kube_plan, tasks_from: make }
   vars: { kube_request: <%= kube_removal_request %> }

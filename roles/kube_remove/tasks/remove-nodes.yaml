@@ -40,7 +40,7 @@
 
     # A volume may have been created, or a replica may have failed, since the plan.
     - name: Check the volumes again
-      include_role: { name: kube_volumes, tasks_from: leaving }
+      include_role: { name: kube_cluster, tasks_from: volumes/leaving }
       vars:
         kube_volumes_host: <%= kube_removal.api_host %>
         kube_volumes_leaving: <%= kube_removal.leave.filter(node => !node.absent).map(node => node.name) %>
@@ -48,7 +48,7 @@
 
     # Another member may have failed since the plan. If one was down before, the server runs until etcd has accepted its removal.
     - name: Check the quorum again
-      include_role: { name: kube_distribution, tasks_from: quorum }
+      include_role: { name: kube_cluster, tasks_from: steps/quorum }
       when:
         - kube_leaving_host_known && kube_leaving_node.etcd && !ansible_check_mode
         - kube_members_were_healthy
@@ -63,7 +63,7 @@
 
     # A remaining server runs tasks/leave.yaml of the distribution's role.
     - name: Delete the Nodes, with their etcd members and node passwords
-      include_role: { name: kube_distribution, tasks_from: leave }
+      include_role: { name: kube_cluster, tasks_from: steps/leave }
   always:
     - name: Record which nodes were removed
       set_fact:

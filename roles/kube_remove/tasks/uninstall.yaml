@@ -14,4 +14,4 @@
 
     # This runs the same role as tsplay reset.
     - name: Reset the host
-      include_role: { name: kube_distribution, tasks_from: wipe }
+      include_role: { name: kube_cluster, tasks_from: steps/wipe }

@@ -1,6 +1,6 @@
 import { pure } from 'tsplay'
+import { changedPaths, isDropIn, type RestartReason } from 'tsplay/roles/lib/node/reasons.js'
 import type { Results } from '../interface.js'
-import { changedPaths, isDropIn, type RestartReason } from '../lib/reasons.js'
 
 type Host = Partial<Pick<Results, 'kube_restart_reasons'>>
 

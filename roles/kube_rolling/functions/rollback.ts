@@ -1,8 +1,8 @@
 import { pure } from 'tsplay'
 import { commandText } from 'tsplay/kit'
-import type { Change } from 'tsplay/roles/kube_state/lib/request.js'
+import { runtimeFiles } from 'tsplay/roles/lib/node/checkpoint.js'
+import type { Change } from 'tsplay/roles/lib/state/request.js'
 import type { Results } from '../interface.js'
-import { runtimeFiles } from '../lib/checkpoint.js'
 
 /** Returns the runtimes whose configuration is among these paths. */
 export const kubeRestoredRuntimes = pure((paths: readonly string[], distribution: string): string[] =>

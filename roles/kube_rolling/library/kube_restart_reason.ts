@@ -1,6 +1,6 @@
 import { defineControl, z } from 'tsplay'
 import { text } from 'tsplay/kit'
-import type { RestartReason } from '../lib/reasons.js'
+import type { RestartReason } from 'tsplay/roles/lib/node/reasons.js'
 
 export const kubeRestartReason = defineControl({
   name: 'kube_restart_reason',

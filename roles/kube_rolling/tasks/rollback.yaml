@@ -25,7 +25,7 @@
       set_fact: { kube_rollback: { error: <%= ansible_failed_result.msg %> } }
 
 # A host records the other changes only after their wait.
-- include_role: { name: kube_checks, tasks_from: failed }
+- include_role: { name: kube_plan, tasks_from: checks/failed }
   vars: { kube_failed_check: ready }
   when:
     # A task may fail before the host has a turn.

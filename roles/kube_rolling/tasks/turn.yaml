@@ -2,7 +2,7 @@
 - name: Plan the node alone
   when: kube_phase === null
   block:
-    - include_role: { name: kube_survey, tasks_from: api }
+    - include_role: { name: kube_cluster, tasks_from: survey/api }
 
     - name: Plan the change of the node
       kube_own_turn: { spec: <%= kube_spec %>, state: <%= kube_state %>, change: <%= kube_change %> }

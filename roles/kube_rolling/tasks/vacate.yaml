@@ -2,7 +2,7 @@
 - name: Check the free space
   kube_space: { needs: [{ path: <%= kube_paths.config %> }, { path: <%= kube_data_dir %> }] }
 
-- include_role: { name: kube_distribution, tasks_from: quorum }
+- include_role: { name: kube_cluster, tasks_from: steps/quorum }
   when: kube_turn.quorum
 
 - include_role: { name: kube_node, tasks_from: before }
@@ -22,5 +22,5 @@
       when: kube_turn.drain
 
 # A hook or a drain can take minutes.
-- include_role: { name: kube_distribution, tasks_from: quorum }
+- include_role: { name: kube_cluster, tasks_from: steps/quorum }
   when: kube_turn.quorum && (kube_turn.drain || cluster_before_node !== null)

@@ -1,8 +1,8 @@
 import { pure } from 'tsplay'
-import type { Variables as ClusterVariables } from 'tsplay/roles/kube_cluster/interface.js'
-import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
-import { preflightTargets } from 'tsplay/roles/preflight/lib/targets.js'
-import type { Patient } from '../lib/diagnosis/types.js'
+import type { Variables as ClusterVariables } from 'tsplay/roles/kube_common/interface.js'
+import type { Hosts, HostVars } from 'tsplay/roles/lib/cluster/types.js'
+import { preflightTargets } from 'tsplay/roles/lib/host/preflight/targets.js'
+import type { Patient } from 'tsplay/roles/lib/status/diagnosis/types.js'
 
 /** Maps each `ADDRESS/PORT` that a node connects to, to its host. The servers of k3s reach kubelets through a tunnel. */
 export const kubeStatusTargets = pure(

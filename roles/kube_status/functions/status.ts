@@ -1,5 +1,6 @@
 import { pure } from 'tsplay'
-import type { Distribution } from 'tsplay/roles/kube_cluster/lib/etcd-gateway.js'
+import type { Results as DistributionResults } from 'tsplay/roles/kube_cluster/interface.js'
+import type { Distribution } from 'tsplay/roles/lib/cluster/etcd-gateway.js'
 import type {
   Hosts,
   HostVars,
@@ -7,10 +8,9 @@ import type {
   NodeObject,
   TaskResult,
   Text,
-} from 'tsplay/roles/kube_cluster/lib/types.js'
-import type { Results as DistributionResults } from 'tsplay/roles/kube_distribution/interface.js'
-import type { HostProbe } from '../lib/probe.js'
-import type { HostView } from '../lib/status.js'
+} from 'tsplay/roles/lib/cluster/types.js'
+import type { HostProbe } from 'tsplay/roles/lib/status/probe.js'
+import type { HostView } from 'tsplay/roles/lib/status/status.js'
 
 /** Returns the servers that responded, each with its output. */
 export const kubeStatusAnswers = pure(

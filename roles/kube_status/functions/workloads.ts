@@ -1,10 +1,10 @@
 import { pure } from 'tsplay'
-import type { Variables } from 'tsplay/roles/kube_cluster/interface.js'
-import type { Hosts, HostVars, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Results as VolumeResults } from 'tsplay/roles/kube_cluster/interface.js'
+import type { Variables } from 'tsplay/roles/kube_common/interface.js'
 import type { Results } from 'tsplay/roles/kube_plan/interface.js'
-import type { Results as VolumeResults } from 'tsplay/roles/kube_volumes/interface.js'
-import type { Volume } from 'tsplay/roles/kube_volumes/lib/volumes.js'
-import { type ClusterItem, itemsOf, podsNotRunning, podText } from '../lib/items.js'
+import type { Hosts, HostVars, Text } from 'tsplay/roles/lib/cluster/types.js'
+import { type ClusterItem, itemsOf, podsNotRunning, podText } from 'tsplay/roles/lib/status/items.js'
+import type { Volume } from 'tsplay/roles/lib/volumes/volumes.js'
 
 /** A claim, and a Pending pod that uses it. */
 interface Wait {

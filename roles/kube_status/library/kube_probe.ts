@@ -1,8 +1,8 @@
 import { defineModule, z } from 'tsplay'
 import { bool, joinWords, outputText, path, seconds, text } from 'tsplay/kit'
-import { gatewayCommand } from 'tsplay/roles/kube_cluster/lib/etcd-gateway.js'
-import { kubectl } from 'tsplay/roles/kube_modules/lib/args.js'
-import { parseProbe, probeScript } from '../lib/probe.js'
+import { gatewayCommand } from 'tsplay/roles/lib/cluster/etcd-gateway.js'
+import { kubectl } from 'tsplay/roles/lib/kubernetes/args.js'
+import { parseProbe, probeScript } from 'tsplay/roles/lib/status/probe.js'
 
 /** The directories that a node writes to, whatever its distribution. */
 const commonPaths = ['/', '/var/log', '/var/lib/kubelet']

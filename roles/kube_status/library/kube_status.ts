@@ -1,14 +1,14 @@
 import { relative } from 'node:path'
 import { defineControl, z } from 'tsplay'
 import { bool, int, text } from 'tsplay/kit'
-import { hostsArgument } from 'tsplay/roles/kube_cluster/lib/cluster-args.js'
-import { alignColumns } from 'tsplay/roles/kube_cluster/lib/table.js'
-import type { Assessment } from 'tsplay/roles/kube_state/lib/assessment.js'
-import { plainLine, prose, verbatim } from '../lib/diagnosis/text.js'
-import { shellWord } from '../lib/diagnosis/types.js'
-import { itemsOf } from '../lib/items.js'
-import { type HostView, statusOf } from '../lib/status.js'
-import { statusLines, statusRows } from '../lib/status-text.js'
+import { hostsArgument } from 'tsplay/roles/lib/cluster/cluster-args.js'
+import { alignColumns } from 'tsplay/roles/lib/cluster/table.js'
+import type { Assessment } from 'tsplay/roles/lib/state/assessment.js'
+import { plainLine, prose, verbatim } from 'tsplay/roles/lib/status/diagnosis/text.js'
+import { shellWord } from 'tsplay/roles/lib/status/diagnosis/types.js'
+import { itemsOf } from 'tsplay/roles/lib/status/items.js'
+import { type HostView, statusOf } from 'tsplay/roles/lib/status/status.js'
+import { statusLines, statusRows } from 'tsplay/roles/lib/status/status-text.js'
 
 const host = z
   .strictObject({

@@ -1,7 +1,7 @@
-- include_role: { name: kube_survey, tasks_from: ensure }
+- include_role: { name: kube_cluster, tasks_from: survey/ensure }
   when: kube_cluster_info === null
 
-- include_role: { name: kube_distribution, tasks_from: status }
+- include_role: { name: kube_cluster, tasks_from: steps/status }
 
 - name: Look for causes of problems
   kube_probe: "<%= { ...kube_etcd_access, ...kube_status_node, timeout: 5 * cluster_timeout_factor } %>"
@@ -30,7 +30,7 @@
   register: kube_status_retry
 
 # The survey may have met an election of etcd.
-- include_role: { name: kube_survey, tasks_from: api }
+- include_role: { name: kube_cluster, tasks_from: survey/api }
   when: kube_status_is_partial
 
 - name: Look for failed charts
@@ -51,12 +51,12 @@
   when: inventory_hostname === kube_status_answered && kube_distribution === 'k3s' && kube_status_charts.configured?.includes('traefik') !== false
   register: kube_status_traefik
 
-- include_role: { name: kube_distribution, tasks_from: members }
+- include_role: { name: kube_cluster, tasks_from: steps/members }
 
 - include_role: { name: firewall, tasks_from: status }
   when: kube_status_is_node
 
-- include_role: { name: kube_volumes, tasks_from: awaited }
+- include_role: { name: kube_cluster, tasks_from: volumes/awaited }
   vars: { kube_volumes_host: <%= kube_status_answered %>, kube_awaited_claims: <%= kube_status_waits %> }
   when: kube_status_waits.length > 0
 

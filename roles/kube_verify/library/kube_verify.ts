@@ -1,8 +1,19 @@
 import { defineControl, z } from 'tsplay'
 import { seconds, text } from 'tsplay/kit'
-import { portsArgument, portsText } from 'tsplay/roles/kube_cluster/lib/ports.js'
-import { isNodeCheck, kubeletQuestions, nodeProblems, successLines } from '../lib/node-checks.js'
-import { clientObjects, type NetworkCheck, nodeObjects, serverObjects, verifyChecks } from '../lib/objects.js'
+import { portsArgument, portsText } from 'tsplay/roles/lib/cluster/ports.js'
+import {
+  isNodeCheck,
+  kubeletQuestions,
+  nodeProblems,
+  successLines,
+} from 'tsplay/roles/lib/status/verify/node-checks.js'
+import {
+  clientObjects,
+  type NetworkCheck,
+  nodeObjects,
+  serverObjects,
+  verifyChecks,
+} from 'tsplay/roles/lib/status/verify/objects.js'
 import {
   isRunning,
   type NodeObject,
@@ -10,8 +21,13 @@ import {
   planProbes,
   type ServiceObject,
   sortNodes,
-} from '../lib/probes.js'
-import { hasEnded, probeProblems, startProblems, untestedChecksMessage } from '../lib/report.js'
+} from 'tsplay/roles/lib/status/verify/probes.js'
+import {
+  hasEnded,
+  probeProblems,
+  startProblems,
+  untestedChecksMessage,
+} from 'tsplay/roles/lib/status/verify/report.js'
 
 const object = z.looseObject({ kind: text })
 const args = z.strictObject({

@@ -23,7 +23,7 @@
           - Set cluster_verify_namespace to a new name
         quiet: true
 
-- include_role: { name: kube_distribution, tasks_from: test-image }
+- include_role: { name: kube_cluster, tasks_from: steps/test-image }
   when: cluster_verify_image === null
 
 - name: Test the nodes and the network between them

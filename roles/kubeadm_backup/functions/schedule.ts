@@ -1,9 +1,9 @@
 import { pure } from 'tsplay'
 import { commandText } from 'tsplay/kit'
-import { manifestHead } from 'tsplay/roles/kube_backup/lib/manifest-head.js'
-import { type Timer, timerUnits } from 'tsplay/roles/kube_backup/lib/timer.js'
-import { alignColumns } from 'tsplay/roles/kube_cluster/lib/table.js'
-import type { Hosts, HostVars, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
+import { manifestHead } from 'tsplay/roles/lib/backup/manifest-head.js'
+import { type Timer, timerUnits } from 'tsplay/roles/lib/backup/timer.js'
+import { alignColumns } from 'tsplay/roles/lib/cluster/table.js'
+import type { Hosts, HostVars, TaskResult } from 'tsplay/roles/lib/cluster/types.js'
 
 /** Returns the units of the timer, and the start of each manifest. scheduled.sh adds the fields that may change. */
 export const kubeadmTimerFiles = pure(

@@ -14,7 +14,7 @@
     fail_msg: this cluster has an external etcd. Back it up with etcdctl, and also /etc/kubernetes/pki of a server
     quiet: true
 
-- include_role: { name: kubeadm_adopt, tasks_from: read-cluster }
+- include_role: { name: kubeadm_cluster, tasks_from: adopt/read-cluster }
   when: facts.kubeadm.foreign
 
 - name: Create the backup

@@ -1,10 +1,10 @@
 import { defineFacts } from 'tsplay'
-import { defaultEtcdDir } from '../lib/documents.js'
-import { foundNode } from '../lib/found.js'
-import { nodeFilesScript, readTexts } from '../lib/node-files.js'
-import { resolverScript } from '../lib/resolver.js'
-import { manifestConflicts, otherManifestsScript } from '../lib/static-pods.js'
-import type { KubeadmFacts } from '../lib/types.js'
+import { defaultEtcdDir } from 'tsplay/roles/lib/kubeadm/documents.js'
+import { foundNode } from 'tsplay/roles/lib/kubeadm/found.js'
+import { nodeFilesScript, readTexts } from 'tsplay/roles/lib/kubeadm/node-files.js'
+import { resolverScript } from 'tsplay/roles/lib/kubeadm/resolver.js'
+import { manifestConflicts, otherManifestsScript } from 'tsplay/roles/lib/kubeadm/static-pods.js'
+import type { KubeadmFacts } from 'tsplay/roles/lib/kubeadm/types.js'
 
 /** Gathers `facts.kubeadm`: the state that tsplay recorded on the host, and the host's actual state. Requires root. */
 export const kubeadm = defineFacts({

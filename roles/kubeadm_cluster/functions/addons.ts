@@ -1,7 +1,7 @@
 import { pure } from 'tsplay'
-import { type AddonObject, editsOf } from '../lib/addon-edits.js'
-import { type AddonHashes, addons, appliedHashes } from '../lib/addons.js'
-import type { NodeSettings } from '../lib/types.js'
+import { type AddonObject, editsOf } from 'tsplay/roles/lib/kubeadm/addon-edits.js'
+import { type AddonHashes, addons, appliedHashes } from 'tsplay/roles/lib/kubeadm/addons.js'
+import type { NodeSettings } from 'tsplay/roles/lib/kubeadm/types.js'
 
 export const kubeadmAppliedHashes = pure(appliedHashes)
 

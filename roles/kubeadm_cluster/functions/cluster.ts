@@ -1,10 +1,10 @@
 import { pure } from 'tsplay'
 import { combine } from 'tsplay/kit'
-import { serverUrl } from 'tsplay/roles/kube_cluster/lib/address.js'
-import type { Listener, NodePorts, Port } from 'tsplay/roles/kube_cluster/lib/ports.js'
-import type { Settings, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
-import { apiVersion, argumentList } from '../lib/documents.js'
-import type { ClusterDocument, Component, Patch } from '../lib/types.js'
+import { serverUrl } from 'tsplay/roles/lib/cluster/address.js'
+import type { Listener, NodePorts, Port } from 'tsplay/roles/lib/cluster/ports.js'
+import type { Settings, Text } from 'tsplay/roles/lib/cluster/types.js'
+import { apiVersion, argumentList } from 'tsplay/roles/lib/kubeadm/documents.js'
+import type { ClusterDocument, Component, Patch } from 'tsplay/roles/lib/kubeadm/types.js'
 
 const withArguments = (component: Component = {}, addedArgs: Settings = {}): Component => ({
   ...component,

@@ -1,8 +1,8 @@
 import { pure } from 'tsplay'
-import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
-import type { Results as OwnershipResults } from 'tsplay/roles/kube_ownership/interface.js'
-import { argumentList } from '../lib/documents.js'
-import type { ClusterDocument, HostFacts } from '../lib/types.js'
+import type { Results as OwnershipResults } from 'tsplay/roles/kube_cluster/interface.js'
+import type { Hosts, HostVars } from 'tsplay/roles/lib/cluster/types.js'
+import { argumentList } from 'tsplay/roles/lib/kubeadm/documents.js'
+import type { ClusterDocument, HostFacts } from 'tsplay/roles/lib/kubeadm/types.js'
 
 type Servers = HostVars<{
   facts?: Partial<HostFacts>

@@ -1,8 +1,8 @@
 import { isIP } from 'node:net'
 import { pure } from 'tsplay'
-import type { Hosts, HostVars, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Hosts, HostVars, Text } from 'tsplay/roles/lib/cluster/types.js'
+import type { ClusterDocument, HostFacts } from 'tsplay/roles/lib/kubeadm/types.js'
 import type { Inputs } from '../interface.js'
-import type { ClusterDocument, HostFacts } from '../lib/types.js'
 
 interface Variables {
   readonly kubeadm_etcd_group?: Text

@@ -1,12 +1,12 @@
 import { ModuleFailure, pure } from 'tsplay'
 import { refusal } from 'tsplay/kit'
-import type { Settings, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Settings, Text } from 'tsplay/roles/lib/cluster/types.js'
+import { argumentList, etcdDirOf } from 'tsplay/roles/lib/kubeadm/documents.js'
+import { withResolver } from 'tsplay/roles/lib/kubeadm/resolver.js'
+import { runtimeOf, sockets } from 'tsplay/roles/lib/kubeadm/runtimes.js'
+import { wantedState } from 'tsplay/roles/lib/kubeadm/state.js'
+import type { HostFacts, NodeSettings } from 'tsplay/roles/lib/kubeadm/types.js'
 import type { Variables } from '../interface.js'
-import { argumentList, etcdDirOf } from '../lib/documents.js'
-import { withResolver } from '../lib/resolver.js'
-import { runtimeOf, sockets } from '../lib/runtimes.js'
-import { wantedState } from '../lib/state.js'
-import type { HostFacts, NodeSettings } from '../lib/types.js'
 
 export const kubeadmWantedState = pure(({ kubeadm_settings: settings }: { kubeadm_settings: NodeSettings }) =>
   wantedState(settings),

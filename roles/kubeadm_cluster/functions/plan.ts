@@ -1,14 +1,14 @@
 import { pure } from 'tsplay'
 import { asProblem, wrongSetting } from 'tsplay/kit'
-import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
-import type { Phase } from 'tsplay/roles/kube_state/lib/request.js'
+import type { Hosts, HostVars } from 'tsplay/roles/lib/cluster/types.js'
+import { etcdProblem } from 'tsplay/roles/lib/kubeadm/guards.js'
+import { type HostVariables, inventoryProblems } from 'tsplay/roles/lib/kubeadm/inventory.js'
+import { kubeletAdvice } from 'tsplay/roles/lib/kubeadm/kubelet-advice.js'
+import { controlPlaneChange, kubeletChange, runtimeChange } from 'tsplay/roles/lib/kubeadm/phases.js'
+import type { PlannedHost } from 'tsplay/roles/lib/kubeadm/plan.js'
+import type { HostFacts, NodeSettings, NodeState } from 'tsplay/roles/lib/kubeadm/types.js'
+import type { Phase } from 'tsplay/roles/lib/state/request.js'
 import type { Params, Variables } from '../interface.js'
-import { etcdProblem } from '../lib/guards.js'
-import { type HostVariables, inventoryProblems } from '../lib/inventory.js'
-import { kubeletAdvice } from '../lib/kubelet-advice.js'
-import { controlPlaneChange, kubeletChange, runtimeChange } from '../lib/phases.js'
-import type { PlannedHost } from '../lib/plan.js'
-import type { HostFacts, NodeSettings, NodeState } from '../lib/types.js'
 
 export const kubeadmInventoryProblems = pure(
   (input: { hostvars: HostVars<HostVariables>; ansible_play_hosts: Hosts }) => {

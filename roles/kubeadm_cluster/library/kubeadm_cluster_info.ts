@@ -1,9 +1,9 @@
 import { defineModule, z } from 'tsplay'
 import { bool, outputLines, seconds, shellScript } from 'tsplay/kit'
-import type { ClusterInfo } from 'tsplay/roles/kube_cluster/lib/types.js'
-import { kubectl, kubectlFunction, kubectlLine } from 'tsplay/roles/kube_modules/lib/args.js'
-import { combineAnswers, nodeColumns } from '../lib/cluster-info.js'
-import { type Member, readMembers, votes } from '../lib/members.js'
+import type { ClusterInfo } from 'tsplay/roles/lib/cluster/types.js'
+import { combineAnswers, nodeColumns } from 'tsplay/roles/lib/kubeadm/cluster-info.js'
+import { type Member, readMembers, votes } from 'tsplay/roles/lib/kubeadm/members.js'
+import { kubectl, kubectlFunction, kubectlLine } from 'tsplay/roles/lib/kubernetes/args.js'
 
 const listScript = shellScript(
   'kubeadm-cluster-info',

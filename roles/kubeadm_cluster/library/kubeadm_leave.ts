@@ -1,9 +1,15 @@
 import { setTimeout } from 'node:timers/promises'
 import { defineModule, ModuleFailure, type ProbeHost, z } from 'tsplay'
 import { bool, deletion, outputText, seconds, shellScript, text } from 'tsplay/kit'
-import { quorumOf } from 'tsplay/roles/kube_cluster/lib/quorum.js'
-import { kubectl, kubectlFunction, kubectlLine, retryFunction } from 'tsplay/roles/kube_modules/lib/args.js'
-import { etcdFunction, type Identity, isMemberOf, readMembers, votes } from '../lib/members.js'
+import { quorumOf } from 'tsplay/roles/lib/cluster/quorum.js'
+import {
+  etcdFunction,
+  type Identity,
+  isMemberOf,
+  readMembers,
+  votes,
+} from 'tsplay/roles/lib/kubeadm/members.js'
+import { kubectl, kubectlFunction, kubectlLine, retryFunction } from 'tsplay/roles/lib/kubernetes/args.js'
 
 const args = z.strictObject({
   nodes: z

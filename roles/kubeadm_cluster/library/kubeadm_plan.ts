@@ -1,8 +1,8 @@
 import { defineControl, ModuleFailure, z } from 'tsplay'
 import { bool, text } from 'tsplay/kit'
-import { planProblems } from '../lib/guards.js'
-import { phasesOf } from '../lib/phases.js'
-import { type PlanRequest, planCluster } from '../lib/plan.js'
+import { planProblems } from 'tsplay/roles/lib/kubeadm/guards.js'
+import { phasesOf } from 'tsplay/roles/lib/kubeadm/phases.js'
+import { type PlanRequest, planCluster } from 'tsplay/roles/lib/kubeadm/plan.js'
 
 export const kubeadmPlan = defineControl({
   name: 'kubeadm_plan',

@@ -1,6 +1,6 @@
 import { defineModule, ModuleFailure, z } from 'tsplay'
 import { bool, seconds, text } from 'tsplay/kit'
-import { readMembers, spareProblem } from '../lib/members.js'
+import { readMembers, spareProblem } from 'tsplay/roles/lib/kubeadm/members.js'
 
 export const kubeadmQuorum = defineModule({
   name: 'kubeadm_quorum',

@@ -1,8 +1,8 @@
 import { type Controller, defineModule, ModuleFailure, z } from 'tsplay'
 import { execution, joinWords, outputLines, outputText, path, seconds, shellScript, text } from 'tsplay/kit'
-import { kubectl, kubectlLine } from 'tsplay/roles/kube_modules/lib/args.js'
-import { defaultEtcdDir } from '../lib/documents.js'
-import { stepFunctions } from '../lib/step-functions.js'
+import { defaultEtcdDir } from 'tsplay/roles/lib/kubeadm/documents.js'
+import { stepFunctions } from 'tsplay/roles/lib/kubeadm/step-functions.js'
+import { kubectl, kubectlLine } from 'tsplay/roles/lib/kubernetes/args.js'
 
 const line = text.refine((value) => !value.includes('\n'), 'must be one line')
 const state = z.record(z.string().regex(/^\w+$/), line.nullable()).default({})

@@ -1,9 +1,9 @@
-- include_role: { name: kubeadm_addons, tasks_from: fetch }
+- include_role: { name: kubeadm_node, tasks_from: addons/fetch }
   when: kubeadm_mode === 'cluster' && ['flannel', 'calico'].includes(kubeadm_pod_network)
 
 - import_tasks: wake.yaml
 
-- include_role: { name: kubeadm_adopt, tasks_from: check }
+- include_role: { name: kubeadm_cluster, tasks_from: adopt/check }
   when: facts.kubeadm.foreign
 
 - name: Compare the nodes with the inventory
@@ -41,5 +41,5 @@
   vars: { kube_joins: <%= kubeadm_plan.phases %> }
   when: kubeadm_mode === 'scale'
 
-- include_role: { name: kubeadm_addons, tasks_from: helm }
+- include_role: { name: kubeadm_node, tasks_from: addons/helm }
   when: kubeadm_plan.init.includes(inventory_hostname) && (vars.cluster_charts ?? []).length > 0

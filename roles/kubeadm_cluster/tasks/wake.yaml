@@ -25,7 +25,7 @@
   kube_plan_step: { action: start, note: kubelet }
   when: ansible_check_mode && kubeadm_woken.changed
 
-- include_role: { name: kube_survey, tasks_from: api }
+- include_role: { name: kube_cluster, tasks_from: survey/api }
   vars:
     kubeadm_wait_for_api: <%= facts.kubeadm.state.joined !== undefined && !ansible_check_mode && kubeadm_expects_api %>
     kubeadm_expects_api: <%= (vars.kubeadm_needs_api ?? true) || kubeadmIsStarting(kubeadm_servers, hostvars) %>

@@ -1,10 +1,10 @@
 import { X509Certificate } from 'node:crypto'
 import { pure } from 'tsplay'
 import { commandText } from 'tsplay/kit'
-import type { LoopResult } from 'tsplay/roles/kube_cluster/lib/types.js'
-import type { Results } from 'tsplay/roles/kube_distribution/interface.js'
-import { answerOf, hasMember, labelOf, parseLook } from '../lib/look.js'
-import { currentRelease, isOlderRelease } from '../lib/release.js'
+import type { Results } from 'tsplay/roles/kube_cluster/interface.js'
+import type { LoopResult } from 'tsplay/roles/lib/cluster/types.js'
+import { answerOf, hasMember, labelOf, parseLook } from 'tsplay/roles/lib/kubeadm/etcd/look.js'
+import { currentRelease, isOlderRelease } from 'tsplay/roles/lib/kubeadm/etcd/release.js'
 
 /** Adds the members of the etcd hosts and their problems to `kube_status_members`. `now` is in seconds. */
 export const kubeadmEtcdStatus = pure(

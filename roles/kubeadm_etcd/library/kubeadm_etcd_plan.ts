@@ -1,9 +1,9 @@
 import { defineControl, ModuleFailure, z } from 'tsplay'
 import { bool } from 'tsplay/kit'
-import { typed } from 'tsplay/roles/kube_plan/lib/arguments.js'
-import { etcdProblems } from '../lib/guards.js'
-import { planEtcd } from '../lib/plan.js'
-import type { EtcdRequest } from '../lib/types.js'
+import { etcdProblems } from 'tsplay/roles/lib/kubeadm/etcd/guards.js'
+import { planEtcd } from 'tsplay/roles/lib/kubeadm/etcd/plan.js'
+import type { EtcdRequest } from 'tsplay/roles/lib/kubeadm/etcd/types.js'
+import { typed } from 'tsplay/roles/lib/plan/arguments.js'
 
 export const kubeadmEtcdPlan = defineControl({
   name: 'kubeadm_etcd_plan',

@@ -1,15 +1,15 @@
 import { defineControl, z } from 'tsplay'
 import { bool, text } from 'tsplay/kit'
-import { certificatesIn, keysIn, keyText } from 'tsplay/roles/kube_ca/lib/pem.js'
+import { pairFiles, publicFile, secretFile, signedText } from 'tsplay/roles/lib/kubeadm/signed.js'
+import { certificatesIn, keysIn, keyText } from 'tsplay/roles/lib/pki/pem.js'
 import {
   newAuthority,
   newKey,
   type Signer,
   type Subject,
   signCertificate,
-} from 'tsplay/roles/kube_ca/lib/sign.js'
-import { readSource, signersOf, sourceArgument } from 'tsplay/roles/kube_ca/lib/source.js'
-import { pairFiles, publicFile, secretFile, signedText } from 'tsplay/roles/kubeadm_cluster/lib/signed.js'
+} from 'tsplay/roles/lib/pki/sign.js'
+import { readSource, signersOf, sourceArgument } from 'tsplay/roles/lib/pki/source.js'
 
 const storedCa = (pem: string): Signer => ({
   certificate: certificatesIn('ca.crt', pem)[0],

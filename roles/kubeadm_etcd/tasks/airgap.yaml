@@ -1,5 +1,5 @@
 # Fills airgap_dir. It contacts no host.
-- include_role: { name: kube_download }
+- include_role: { name: kube_cluster, tasks_from: download }
   vars:
     kube_downloads:
       - { url: '<%= kubeadm_etcd_url %>/SHA256SUMS', dest: '<%= kubeadm_airgap_root %>/SHA256SUMS' }

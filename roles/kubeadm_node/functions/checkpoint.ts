@@ -1,7 +1,7 @@
 import { pure } from 'tsplay'
-import { type Checkpoint, runtimeFiles } from 'tsplay/roles/kube_rolling/lib/checkpoint.js'
-import type { Change } from 'tsplay/roles/kube_state/lib/request.js'
-import type { NodeState } from 'tsplay/roles/kubeadm_cluster/lib/types.js'
+import type { NodeState } from 'tsplay/roles/lib/kubeadm/types.js'
+import { type Checkpoint, runtimeFiles } from 'tsplay/roles/lib/node/checkpoint.js'
+import type { Change } from 'tsplay/roles/lib/state/request.js'
 
 const components = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler']
 const keyPairs = ['apiserver', 'etcd/server', 'etcd/peer'].flatMap((name) => [

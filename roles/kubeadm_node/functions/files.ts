@@ -7,8 +7,8 @@ import {
   kubeletFiles,
   upgradeDocument,
   yamlOf,
-} from 'tsplay/roles/kubeadm_cluster/lib/documents.js'
-import type { NodeSettings } from 'tsplay/roles/kubeadm_cluster/lib/types.js'
+} from 'tsplay/roles/lib/kubeadm/documents.js'
+import type { NodeSettings } from 'tsplay/roles/lib/kubeadm/types.js'
 
 type Input = { kubeadm_settings: NodeSettings }
 

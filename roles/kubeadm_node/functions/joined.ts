@@ -1,8 +1,8 @@
 import { pure } from 'tsplay'
-import type { OwnFacts } from 'tsplay/roles/kube_cluster/interface.js'
-import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { OwnFacts } from 'tsplay/roles/kube_common/interface.js'
 import type { Variables as KubeadmVariables } from 'tsplay/roles/kubeadm_cluster/interface.js'
-import type { HostFacts, NodeState } from 'tsplay/roles/kubeadm_cluster/lib/types.js'
+import type { Hosts, HostVars } from 'tsplay/roles/lib/cluster/types.js'
+import type { HostFacts, NodeState } from 'tsplay/roles/lib/kubeadm/types.js'
 
 /**
  * Returns the state to record after a node has joined. kubeadm configures a new server from the cluster's ConfigMaps.

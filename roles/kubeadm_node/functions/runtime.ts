@@ -1,12 +1,12 @@
 import { basename } from 'node:path'
 import { pure } from 'tsplay'
-import { readLine, withNoProxy } from 'tsplay/roles/kube_cluster/lib/no-proxy.js'
-import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
+import { readLine, withNoProxy } from 'tsplay/roles/lib/cluster/no-proxy.js'
+import type { Settings } from 'tsplay/roles/lib/cluster/types.js'
 import {
   containerdRegistries,
   hostsFiles,
   type RegistrySettings,
-} from 'tsplay/roles/kubeadm_cluster/lib/registries.js'
+} from 'tsplay/roles/lib/kubeadm/registries.js'
 
 /**
  * Renders the runtime's environment file with the proxy variables. Variables prefixed with CONTAINERD_ take precedence.

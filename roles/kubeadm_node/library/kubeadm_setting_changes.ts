@@ -1,6 +1,6 @@
 import { defineModule, z } from 'tsplay'
 import { outputLines, path, shellScript, text } from 'tsplay/kit'
-import { settingChanges } from '../lib/setting-changes.js'
+import { settingChanges } from 'tsplay/roles/lib/kubeadm/setting-changes.js'
 
 const args = z.strictObject({
   files: z

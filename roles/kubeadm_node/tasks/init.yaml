@@ -2,10 +2,10 @@
 
 - import_tasks: mounted-files.yaml
 
-- include_role: { name: kube_ca }
+- include_role: { name: kube_cluster, tasks_from: ca }
   when: kube_has_own_cas && !kubeadm_has_external_ca
 
-- include_role: { name: kubeadm_external_ca }
+- include_role: { name: kubeadm_node, tasks_from: sign }
   vars: { kubeadm_creates: true }
   when: kubeadm_has_external_ca && !ansible_check_mode
 

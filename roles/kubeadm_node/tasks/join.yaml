@@ -38,7 +38,7 @@
   when: "!ansible_check_mode"
 
 - name: Clean up after an unfinished join
-  include_role: { name: kubeadm_reset, tasks_from: clean }
+  include_role: { name: kubeadm_node, tasks_from: reset/clean }
   when: facts.kubeadm.holds_ports
 
 - name: Write the files of the kubelet
@@ -65,7 +65,7 @@
   when: "!ansible_check_mode"
 
 - name: Sign the certificates of the node on your machine
-  include_role: { name: kubeadm_external_ca }
+  include_role: { name: kubeadm_node, tasks_from: sign }
   vars: { kube_ca_host: <%= kubeadm_api_host %> }
   when: kubeadm_has_external_ca && !ansible_check_mode
 

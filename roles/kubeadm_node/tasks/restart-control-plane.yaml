@@ -12,7 +12,7 @@
   block:
     - import_tasks: mounted-files.yaml
 
-    - include_role: { name: kubeadm_external_ca }
+    - include_role: { name: kubeadm_node, tasks_from: sign }
       when: kubeadm_has_external_ca && !ansible_check_mode
 
     - name: Configure the control plane

@@ -22,7 +22,7 @@
 
 - import_tasks: kubelet-files.yaml
 
-- include_role: { name: kubeadm_install, tasks_from: activate }
+- include_role: { name: kubeadm_node, tasks_from: install/activate }
   vars: { kubeadm_activated: <%= kubeadm_node_programs %> }
   when: kubeadm_is_upgrade || !kubeadm_state.adopted
 

@@ -1,6 +1,6 @@
 import { defineModule, ModuleFailure, type ProbeHost, z } from 'tsplay'
 import { commandText, fromYaml, outputLines, outputText, shellScript } from 'tsplay/kit'
-import { flagOf, type KubeletFiles, readKubelet } from '../lib/kubelet.js'
+import { flagOf, type KubeletFiles, readKubelet } from 'tsplay/roles/lib/host/conformance/kubelet.js'
 
 const probeScript = shellScript(
   'node-conformance-host',

@@ -1,6 +1,6 @@
 import { defineControl, ModuleFailure, z } from 'tsplay'
 import { text } from 'tsplay/kit'
-import { judge } from '../lib/result.js'
+import { judge } from 'tsplay/roles/lib/host/conformance/result.js'
 
 export const nodeConformanceResultModule = defineControl({
   name: 'node_conformance_result',

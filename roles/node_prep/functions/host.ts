@@ -1,7 +1,7 @@
 import { pure } from 'tsplay'
 import { combine } from 'tsplay/kit'
-import type { Settings, SystemFacts, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
-import { modulesPackage } from '../lib/modules-package.js'
+import type { Settings, SystemFacts, Text } from 'tsplay/roles/lib/cluster/types.js'
+import { modulesPackage } from 'tsplay/roles/lib/host/modules-package.js'
 
 export const kubeModulesPackage = pure(modulesPackage)
 

@@ -1,5 +1,5 @@
 import { pure } from 'tsplay'
-import type { Settings, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Settings, TaskResult } from 'tsplay/roles/lib/cluster/types.js'
 
 /** Parses the output of probe.sh. The first word of a line is the kind of finding. */
 function readProbe(result: TaskResult | undefined) {

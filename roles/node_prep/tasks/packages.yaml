@@ -1,4 +1,4 @@
-- include_role: { name: kube_distribution, tasks_from: repositories }
+- include_role: { name: kube_cluster, tasks_from: steps/repositories }
 
 - name: Detect an immutable system
   inspect: { src: immutable.sh, argv: <%= node_prep_all_packages %> }

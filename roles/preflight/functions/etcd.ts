@@ -1,8 +1,8 @@
 import { pure } from 'tsplay'
 import { type Problem, withCode } from 'tsplay/kit'
-import type { Hosts, HostVars, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
-import { findingProblems } from '../lib/findings.js'
-import { clockProblems, medianClock } from '../lib/host.js'
+import type { Hosts, HostVars, TaskResult } from 'tsplay/roles/lib/cluster/types.js'
+import { findingProblems } from 'tsplay/roles/lib/host/preflight/findings.js'
+import { clockProblems, medianClock } from 'tsplay/roles/lib/host/preflight/host.js'
 
 /** Checks the ports, the disk and the clock of an etcd host. */
 export const kubeEtcdHostProblems = pure(

@@ -1,6 +1,6 @@
 import { pure } from 'tsplay'
-import type { Hosts, HostVars, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
-import { type HostIdentity, medianClock, twinsOf } from '../lib/host.js'
+import type { Hosts, HostVars, Text } from 'tsplay/roles/lib/cluster/types.js'
+import { type HostIdentity, medianClock, twinsOf } from 'tsplay/roles/lib/host/preflight/host.js'
 
 /** The container types that systemd-detect-virt and the container runtimes report. */
 const containers = /^(systemd-nspawn|lxc.*|openvz|docker|podman|oci|rkt|wsl|proot|pouch|container-other)$/

@@ -1,7 +1,7 @@
 import { pure } from 'tsplay'
-import type { Variables as ClusterVariables } from 'tsplay/roles/kube_cluster/interface.js'
-import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
-import type { Peer } from '../lib/targets.js'
+import type { Variables as ClusterVariables } from 'tsplay/roles/kube_common/interface.js'
+import type { Hosts, HostVars } from 'tsplay/roles/lib/cluster/types.js'
+import type { Peer } from 'tsplay/roles/lib/host/preflight/targets.js'
 
 /** Returns the hosts as `peers` of the module kube_preflight_targets. */
 export const kubePreflightPeers = pure(

@@ -1,11 +1,16 @@
 import { defineControl, z } from 'tsplay'
 import { bool, int, text } from 'tsplay/kit'
-import { cgroupProblem } from 'tsplay/roles/kube_cluster/lib/cgroups.js'
-import { modulesPackage } from 'tsplay/roles/node_prep/lib/modules-package.js'
-import { clusterProblems, clusterWarnings } from '../lib/cluster.js'
-import { findingProblems, findingWarnings, startWarnings } from '../lib/findings.js'
-import { identityProblems, type PreflightFacts, sameMachines, systemProblems } from '../lib/host.js'
-import { familyProblems, networkProblems } from '../lib/networks.js'
+import { cgroupProblem } from 'tsplay/roles/lib/cluster/cgroups.js'
+import { modulesPackage } from 'tsplay/roles/lib/host/modules-package.js'
+import { clusterProblems, clusterWarnings } from 'tsplay/roles/lib/host/preflight/cluster.js'
+import { findingProblems, findingWarnings, startWarnings } from 'tsplay/roles/lib/host/preflight/findings.js'
+import {
+  identityProblems,
+  type PreflightFacts,
+  sameMachines,
+  systemProblems,
+} from 'tsplay/roles/lib/host/preflight/host.js'
+import { familyProblems, networkProblems } from 'tsplay/roles/lib/host/preflight/networks.js'
 
 const texts = z.array(text)
 const identity = z.strictObject({

@@ -1,7 +1,7 @@
 import { defineControl, z } from 'tsplay'
 import { bool, text } from 'tsplay/kit'
-import { portsArgument, portsText } from 'tsplay/roles/kube_cluster/lib/ports.js'
-import { preflightTargets } from '../lib/targets.js'
+import { portsArgument, portsText } from 'tsplay/roles/lib/cluster/ports.js'
+import { preflightTargets } from 'tsplay/roles/lib/host/preflight/targets.js'
 
 export const kubePreflightTargetsModule = defineControl({
   name: 'kube_preflight_targets',

@@ -1,4 +1,4 @@
-- include_role: { name: kube_distribution, tasks_from: ports }
+- include_role: { name: kube_cluster, tasks_from: steps/ports }
 
 - name: Plan what to check on the host
   kube_preflight_targets: { ports: <%= kube_ports %>, peers: <%= preflight_peers %> }

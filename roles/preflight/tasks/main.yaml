@@ -10,7 +10,7 @@
 - include_role: { name: api_vip, tasks_from: check }
   when: api_vip !== null && kube_api_servers.includes(inventory_hostname)
 
-- include_role: { name: kube_distribution, tasks_from: check }
+- include_role: { name: kube_cluster, tasks_from: steps/check }
 
 # Skip the probe if the service is already running. Checking only the facts keeps repeated runs fast.
 - include_tasks: look.yaml

@@ -32,7 +32,7 @@ export function initRun(from: string, path: string, given: Values, cwd: string):
     server: { hosts: { [host]: {} } },
   })
   const disk = diskFiles()
-  const playbook = join(shippedFolder('roles', disk), 'kube_adopt/init.yaml')
+  const playbook = join(shippedFolder('roles', disk), 'kube_cluster/playbooks/init.yaml')
   const options = readOptions(
     { ...values, inventory: [inventory] },
     [playbook],

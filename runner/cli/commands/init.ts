@@ -23,7 +23,7 @@ import { clusterName } from './init-name.js'
 import type { CommandContext } from './options.js'
 
 /** The version of the examples. A channel would let any later run upgrade the cluster. */
-const defaultRelease = 'v1.37.1+k3s1'
+const defaultRelease = 'v1.37.2+k3s1'
 
 const initOptions = {
   from: {
@@ -128,7 +128,7 @@ export async function initCommand(
     hosts.find((each) => each.user)?.user ??
     (isInteractive ? await promptUser('User to log in as (root: press Enter)') : '')
   const release = await releaseLines(values, () =>
-    ask('Version of Kubernetes, such as v1.37.1', { private: false }),
+    ask('Version of Kubernetes, such as v1.37.2', { private: false }),
   )
   const duplicate = agents.find((agent) => servers.some((server) => addressOf(server) === addressOf(agent)))
   if (duplicate !== undefined) throw usage(`${duplicate.host} cannot be a server and an agent`)
@@ -185,7 +185,7 @@ async function releaseLines(
     ]
   const release = (kubeadmVersion ?? (await askRelease().catch(() => ''))).trim()
   if (!/^v?1\.\d+\.\d+\S*$/.test(release))
-    throw usage('kubeadm needs a Kubernetes version', 'add --kubeadm-version v1.37.1')
+    throw usage('kubeadm needs a Kubernetes version', 'add --kubeadm-version v1.37.2')
   return [kubeadm, `kubeadm_version: ${JSON.stringify(release.replace(/^v?/, 'v'))}`]
 }
 

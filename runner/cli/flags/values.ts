@@ -8,7 +8,7 @@ import type { TypedOption } from '../../playbook/header-options.js'
 const formats: Partial<Record<TypedOption['type'], readonly [RegExp, string]>> = {
   int: [/^\d{1,15}$/, 'a whole number'],
   amount: [/^(?:\d{1,15}|\d+(?:\.\d+)?%)$/, 'a number or a percentage, such as 3 or 25%'],
-  version: [/^v?\d+\.\d+\.\d+(?:[-+][\w.+-]+)?$/, 'a full version, such as v1.37.1'],
+  version: [/^v?\d+\.\d+\.\d+(?:[-+][\w.+-]+)?$/, 'a full version, such as v1.37.2'],
 }
 
 /**

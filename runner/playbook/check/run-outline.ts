@@ -2,7 +2,7 @@ import { basename } from 'node:path'
 import type { RunOutline } from '../../library/check.js'
 import type { Span } from '../../source.js'
 import type { Layer } from '../../vars/layers.js'
-import { layersOfTasks, type Plan } from '../plays.js'
+import { allNodes, layersOfTasks, type Plan, type PlanNode } from '../plays.js'
 import type { Reader } from '../read/context.js'
 import { isShipped } from '../read/language.js'
 import { allTasks, inventoryModules, namesSetBy, namesUsedBy } from './index.js'
@@ -23,6 +23,7 @@ export function outlineOf(plan: Plan, reader: Reader, used: ReadonlySet<string>)
   const namesIn = (some: readonly Layer[]): string[] => some.flatMap(({ vars }) => [...vars.keys()])
   return {
     roles: new Set([...reader.usedRoles].map((path) => basename(path))),
+    modules: new Set(allNodes(plan.plays.flatMap(({ nodes }) => nodes)).flatMap(modulesOf)),
     changesInventory: ownTasks.some(({ action }) => inventoryModules.has(action.module.name)),
     configures: plan.configures,
     asks: reader.headers.some(({ plan }) => plan !== undefined),
@@ -51,6 +52,7 @@ export function outlineOf(plan: Plan, reader: Reader, used: ReadonlySet<string>)
       ...namesIn(layers(true).filter(({ name }) => name !== 'role-defaults')),
     ]),
     isInternal: lazySet(() => namesIn(layers(false).filter(({ name }) => name === 'role-vars'))),
+    takes: lazySet(() => tasks.flatMap((task) => Object.keys(specOf(task) ?? {}))),
     validates: lazySet(() =>
       plan.plays
         .flatMap(({ nodes }) => nodes.flatMap(unconditionalTasks))
@@ -58,6 +60,11 @@ export function outlineOf(plan: Plan, reader: Reader, used: ReadonlySet<string>)
     ),
   }
 }
+
+const modulesOf = (node: PlanNode): readonly string[] =>
+  node.kind === 'task'
+    ? [node.action.module.name]
+    : (node.kind === 'include' && node.load?.summary?.modules) || []
 
 /** Also finds the names that may be undefined, such as `vars.NAME` and `NAME | default(1)`. */
 const wordsInTags = (text: string): string[] =>

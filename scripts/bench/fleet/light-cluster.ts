@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import { recordAnnotation } from '../../../roles/kube_cluster/lib/node-record.js'
+import { recordAnnotation } from '../../../roles/lib/cluster/node-record.js'
 import { renderInventory } from '../../../test/lab/inventory.js'
 import { labDir } from '../../../test/lab/paths.js'
 import { readState } from '../../../test/lab/state.js'

@@ -75,7 +75,7 @@ export function afterThePlan(): void {
     const result = await run('remove-node', { vars: { node: 'agent-2', cluster_before_node: create } })
     expect(await sh('agent-2', `cat ${path}/invoice`)).toBe('paid')
     expect([await pidsOf('agent-2'), await statusOf('agent-2')]).toEqual([before, 'Ready'])
-    expectStop(result, 'kube_volumes/tasks/leaving.yaml')
+    expectStop(result, 'kube_cluster/tasks/volumes/leaving.yaml')
     await kubectl('delete persistentvolume pvc-orders')
   })
 }

@@ -34,13 +34,13 @@ const cases: readonly (readonly [title: string, playbook: string, guard: string,
   [
     'a new token that locks out an agent',
     'token',
-    'kube_skip/',
+    'kube_cluster/tasks/skip',
     { vars: skipping, hostVars: off('agent-1') },
   ],
   [
     'a new CA that locks out an agent',
     'certificates',
-    'kube_skip/',
+    'kube_cluster/tasks/skip',
     { vars: { ...skipping, ca_dir: join(folder, 'ca') }, hostVars: off('agent-1') },
   ],
   [

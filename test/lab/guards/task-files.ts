@@ -18,7 +18,7 @@ interface Case {
 const k3sCases: readonly Case[] = [
   {
     title: 'a copy that would stop the only server',
-    tasks: 'k3s_sqlite/check-copy',
+    tasks: 'k3s_backup/sqlite/check-copy',
     vars: { k3s_sqlite_program: { stdout: '' } },
   },
   {
@@ -38,7 +38,7 @@ const k3sCases: readonly Case[] = [
   },
   {
     title: 'a revoked user who keeps access',
-    tasks: 'kube_user_access/main',
+    tasks: 'kube_kubeconfig/user',
     vars: {
       k3s_person: { id: 'alice', user: 'alice', revoke: true, role: null, namespace: null, groups: [] },
       k3s_person_file: 'unused',
@@ -55,7 +55,7 @@ const k3sCases: readonly Case[] = [
   },
   {
     title: 'a host that the plan could not identify',
-    tasks: 'kube_reset/identified',
+    tasks: 'kube_remove/reset/identified',
     vars: { kube_volume_directories: {}, kube_owner: { state: 'unreachable' } },
   },
   {
@@ -97,7 +97,7 @@ const k3sCases: readonly Case[] = [
   },
   {
     title: 'servers with different keys',
-    tasks: 'k3s_secrets_encryption/show',
+    tasks: 'k3s_credentials/encryption/show',
     vars: {
       k3s_encryption_nodes: {},
       k3s_encryption_primary: 'server-1',
@@ -106,7 +106,7 @@ const k3sCases: readonly Case[] = [
   },
   {
     title: 'an old token that still works',
-    tasks: 'k3s_token/finished',
+    tasks: 'k3s_credentials/token/finished',
     vars: {
       k3s_token_needs_rotation: true,
       k3s_token_old: 'the-old-token',
@@ -137,7 +137,7 @@ const k3sCases: readonly Case[] = [
 ]
 
 const kubeadmCases: readonly Case[] = [
-  { title: 'a reset of k3s', tasks: 'kubeadm_reset/main' },
+  { title: 'a reset of k3s', tasks: 'kubeadm_node/reset' },
   {
     title: 'a node of another installer',
     tasks: 'kubeadm_cluster/require-adopted',
@@ -157,7 +157,7 @@ const kubeadmCases: readonly Case[] = [
   },
   {
     title: 'the removal of the API endpoint',
-    tasks: 'kubeadm_distribution/update-server-url',
+    tasks: 'kubeadm_cluster/steps/update-server-url',
     script: `echo 'fixed {"api_endpoint":"server-2:6443"}' >tsplay/state`,
     vars: { kube_removal: { leave: [{ name: 'server-2', addresses: [] }] } },
   },
@@ -180,7 +180,7 @@ const kubeadmCases: readonly Case[] = [
   },
   { title: 'a backup without keys', tasks: 'kubeadm_backup/main', vars: { with_tls: false } },
   { title: 'a backup of an external etcd', tasks: 'kubeadm_backup/main', vars: { kubeadm_has_etcd: false } },
-  { title: 'a restore of some servers', tasks: 'kubeadm_restore/check', vars: { backup: '.' } },
+  { title: 'a restore of some servers', tasks: 'kubeadm_backup/restore/check', vars: { backup: '.' } },
   { title: 'an etcd host of another cluster', tasks: 'kubeadm_etcd/owner' },
   {
     title: 'a reboot while a separate etcd is down',
@@ -205,11 +205,11 @@ export function taskFiles(): void {
         `mkdir -p /etc/kubernetes/tsplay; cd /etc/kubernetes; ${script}`,
         'rm -r /etc/kubernetes',
       )
-    const [name, file] = tasks.split('/')
+    const [name, file] = tasks.split(/\/(.*)/)
     const play = {
       hosts: host,
       become: true,
-      roles: ['kube_distribution'],
+      roles: ['kube_cluster'],
       tasks: [{ include_role: { name, tasks_from: file } }],
     }
     const result = await run(localFile('play.yaml', JSON.stringify([play], null, 1)), { vars })

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
-import { kubeInstallationIn } from '../../../roles/kube_ownership/functions/installation.js'
+import { kubeInstallationIn } from '../../../roles/kube_cluster/functions/installation.js'
 import { installerUnit, pem, unitPath } from '../../unit/roles/adoption/installation.js'
 import { k3sHosts } from '../k3s/hosts.js'
 import { openLab } from '../lab.js'

@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import type { NodeInfo } from '../../../roles/kube_modules/lib/node.js'
+import type { NodeInfo } from '../../../roles/lib/kubernetes/node.js'
 import { localController } from '../../support/cases.js'
 import { type Lab, openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'

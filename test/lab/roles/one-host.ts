@@ -22,7 +22,11 @@ export function tryPlay(content: object, vars: object): Promise<PlayResult> {
   return play(lab.inventoryPath, path, '-e', JSON.stringify({ k3s_version: version, ...vars }))
 }
 
-export const tryRole = (role: string, vars: object): Promise<PlayResult> => tryPlay({ roles: [role] }, vars)
+/** @param role `ROLE` or `ROLE/TASKS` */
+export function tryRole(role: string, vars: object): Promise<PlayResult> {
+  const [name, tasks_from] = role.split('/')
+  return tryPlay(tasks_from ? { tasks: [{ import_role: { name, tasks_from } }] } : { roles: [name] }, vars)
+}
 
 /** Runs a role, expects success and returns the number of changes. */
 export async function runRole(role: string, vars: object = {}): Promise<number | undefined> {

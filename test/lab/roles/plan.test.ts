@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import type { Summary } from '../../../roles/kube_plan/lib/summary.js'
+import type { Summary } from '../../../roles/lib/plan/summary.js'
 import { leftovers } from '../../real/k3s/leftovers.js'
 import { isSlow } from '../../slow.js'
 import { k3sHosts } from '../k3s/hosts.js'

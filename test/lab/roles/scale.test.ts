@@ -34,7 +34,7 @@ const tasksOn = (run: PlayResult, host: string): string[] => [
       event.type === 'host_finished' &&
       event.result.host === host &&
       event.result.status !== 'skipped' &&
-      !['kube_ownership', 'kube_survey'].includes(event.task.role ?? '') &&
+      event.task.role !== 'kube_cluster' &&
       !['validate_argument_spec', 'group_by', 'include_role'].includes(event.task.module)
         ? [event.task.role ?? event.task.name]
         : [],

@@ -3,7 +3,7 @@ import { afterAll, describe, expect, it } from 'vitest'
 import { isSlow } from '../../slow.js'
 import { copyShipped, type Mistake, runPlanted } from './planted.js'
 
-const tasks = 'roles/k3s_binary/tasks/main.yaml'
+const tasks = 'roles/k3s_service/tasks/binary.yaml'
 const playbook = 'playbooks/rootless.yaml'
 const ha = 'inventories/ha.yaml'
 
@@ -195,19 +195,19 @@ const mistakes: readonly Mistake[] = [
   {
     description: 'an undefined name in a template',
     files: {
-      'roles/k3s_binary/templates/planted.ejs': 'a\nb <%= k3s_verson %>\n',
+      'roles/k3s_service/templates/planted.ejs': 'a\nb <%= k3s_verson %>\n',
       [tasks]: append('- template: { src: planted.ejs, dest: /a }'),
     },
-    at: ['roles/k3s_binary/templates/planted.ejs', 'k3s_verson'],
+    at: ['roles/k3s_service/templates/planted.ejs', 'k3s_verson'],
     expectedMessage: /did you mean 'k3s_version'/,
   },
   {
     description: 'JavaScript in a template that does not parse',
     files: {
-      'roles/k3s_binary/templates/planted.ejs': 'a\n<% if (true { %>\n<% } %>\n',
+      'roles/k3s_service/templates/planted.ejs': 'a\n<% if (true { %>\n<% } %>\n',
       [tasks]: append('- template: { src: planted.ejs, dest: /a }'),
     },
-    at: ['roles/k3s_binary/templates/planted.ejs', '{ %>'],
+    at: ['roles/k3s_service/templates/planted.ejs', '{ %>'],
     expectedMessage: /Unexpected token/,
   },
   // Cycles
@@ -217,15 +217,20 @@ const mistakes: readonly Mistake[] = [
     '"{{ two }}',
     /one → two → one|two → one → two/,
   ),
-  task('a role that imports itself', 'import_role: { name: k3s_binary }', 'k3s_binary', /imports itself/),
+  task(
+    'a role that imports itself',
+    'import_role: { name: k3s_service, tasks_from: binary }',
+    'k3s_service',
+    /imports itself/,
+  ),
   {
     description: 'files that import each other',
     files: {
-      'roles/k3s_binary/tasks/a.yaml': '- import_tasks: b.yaml\n',
-      'roles/k3s_binary/tasks/b.yaml': '- import_tasks: a.yaml\n',
+      'roles/k3s_service/tasks/a.yaml': '- import_tasks: b.yaml\n',
+      'roles/k3s_service/tasks/b.yaml': '- import_tasks: a.yaml\n',
       [tasks]: append('- import_tasks: a.yaml'),
     },
-    at: ['roles/k3s_binary/tasks/b.yaml', 'a.yaml'],
+    at: ['roles/k3s_service/tasks/b.yaml', 'a.yaml'],
     expectedMessage: /imports itself/,
   },
   // Invalid keyword values

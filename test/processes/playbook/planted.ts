@@ -13,7 +13,7 @@ export interface Mistake {
   readonly description: string
   /** The content of new files, or functions that edit existing ones, by path. */
   readonly files?: Readonly<Record<string, string | ((text: string) => string)>>
-  /** Defaults to `-i inventories/ha.yaml rootless.yaml`, the smallest playbook that uses `k3s_binary`, to keep each case fast. */
+  /** Defaults to `-i inventories/ha.yaml rootless.yaml`, the smallest playbook that installs the binary, to keep each case fast. */
   readonly args?: readonly string[]
   /** The file and the text in it that the message must point to. Omitted for command-line errors. */
   readonly at?: readonly [file: string, text: string]

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { type SettingsCheck, settingsProblems } from '../../../roles/k3s_upgrade/lib/matching-settings.js'
+import { type SettingsCheck, settingsProblems } from '../../../roles/lib/k3s/upgrade/matching-settings.js'
 import { problemText } from '../../../runner/problems.js'
 import { play } from '../../support/playbook.js'
 import { installation } from '../../unit/roles/adoption/installation.js'

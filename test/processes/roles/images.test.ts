@@ -6,7 +6,7 @@ import { afterAll, describe, expect, test } from 'vitest'
 import { shells } from '../../support/cases.js'
 import { temporaryFolder } from '../../support/playbook.js'
 
-const script = fileURLToPath(new URL('../../../roles/k3s_binary/files/import-images.sh', import.meta.url))
+const script = fileURLToPath(new URL('../../../roles/k3s_service/files/import-images.sh', import.meta.url))
 
 /** A fake runtime CLI that logs its arguments and stdin. */
 const fakeRuntime = `#!/bin/sh

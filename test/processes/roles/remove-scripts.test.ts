@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
 import { temporaryFolder } from '../../support/playbook.js'
 
-const files = fileURLToPath(new URL('../../../roles/k3s_distribution/files/', import.meta.url))
+const files = fileURLToPath(new URL('../../../roles/k3s_cluster/files/', import.meta.url))
 const shells = [['dash'], ['bash'], ['busybox', 'ash']].filter(([name]) =>
   ['/bin/', '/usr/bin/'].some((dir) => existsSync(dir + name)),
 )

@@ -1,6 +1,6 @@
 import { cpSync, readFileSync, statSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { joinedScript } from '../../../roles/k3s_reset/lib/script.js'
+import { joinedScript } from '../../../roles/lib/k3s/reset-script.js'
 import { root } from '../../../scripts/roles/sources.js'
 import { play, temporaryFolder } from '../../support/playbook.js'
 
@@ -42,7 +42,7 @@ it.runIf(process.getuid?.() === 0)('a host gets the same script for its uninstal
     kube_is_server: true,
   }
   const { exitCode, stderr } = await play(
-    `- { hosts: h1, gather_facts: false, vars: ${JSON.stringify(vars)}, roles: [k3s_scripts] }\n`,
+    `- { hosts: h1, gather_facts: false, vars: ${JSON.stringify(vars)}, tasks: [import_role: { name: k3s_service, tasks_from: scripts }] }\n`,
   )
   expect(exitCode, stderr).toBe(0)
   const read = (name: string) => readFileSync(`${host}/${name}`, 'utf8')

@@ -14,7 +14,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, describe, expect, test } from 'vitest'
-import { joinedScript } from '../../../roles/k3s_reset/lib/script.js'
+import { joinedScript } from '../../../roles/lib/k3s/reset-script.js'
 import { shells } from '../../support/cases.js'
 import { temporaryFolder } from '../../support/playbook.js'
 

@@ -3,14 +3,14 @@ import { symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
-import { runtimeProblems } from '../../../roles/k3s_cluster/lib/runtime.js'
+import { runtimeProblems } from '../../../roles/lib/k3s/runtime.js'
 import { shells } from '../../support/cases.js'
 import { play, temporaryFolder } from '../../support/playbook.js'
 import { variableFiles } from '../../unit/roles/variables.js'
 
 const roles = fileURLToPath(new URL('../../../roles/', import.meta.url))
 
-const runtimeFiles = [...variableFiles('container_runtime'), `${roles}k3s_distribution/vars/runtime.yaml`]
+const runtimeFiles = [...variableFiles('container_runtime'), `${roles}k3s_cluster/vars/runtime.yaml`]
 
 /** Default values for the variables and task results that the role cgroup_driver reads. */
 const driverDefaults = {
@@ -169,7 +169,7 @@ describe('runtime-in-use.sh', () => {
   ])('detects the configured runtime: %s', (_, files, expected) => {
     const dir = temporaryFolder(files)
     const words = [
-      `${roles}k3s_distribution/files/runtime-in-use.sh`,
+      `${roles}k3s_cluster/files/runtime-in-use.sh`,
       `${dir}/etc`,
       `${dir}/data`,
       `${dir}/service`,

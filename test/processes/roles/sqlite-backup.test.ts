@@ -6,7 +6,7 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { fromSqlite, toSqlite } from '../../lab/k3s/src/store/sqlite-file.js'
 import { temporaryFolder } from '../../support/playbook.js'
 
-const scripts = resolve(import.meta.dirname, '../../../roles/k3s_sqlite/files')
+const scripts = resolve(import.meta.dirname, '../../../roles/k3s_backup/files')
 /** The scripts run on Linux hosts. macOS lacks `timeout`, and its `mv` has neither `--version` nor `-T`. */
 const hasPrograms = ['sqlite3', 'python3', 'timeout', 'mv'].every(
   (name) => spawnSync(name, ['--version']).status === 0,

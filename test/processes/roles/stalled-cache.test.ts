@@ -4,7 +4,7 @@ import { expect, it } from 'vitest'
 import { temporaryFolder } from '../../support/playbook.js'
 
 const script = readFileSync(
-  new URL('../../../roles/k3s_distribution/files/stalled-cache.sh', import.meta.url),
+  new URL('../../../roles/k3s_cluster/files/stalled-cache.sh', import.meta.url),
   'utf8',
 )
 

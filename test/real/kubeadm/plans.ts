@@ -1,4 +1,4 @@
-import type { Step } from '../../../roles/kube_plan/lib/summary.js'
+import type { Step } from '../../../roles/lib/plan/summary.js'
 import { k3sHosts } from '../../lab/k3s/hosts.js'
 import type { Lab } from '../../lab/lab.js'
 import { Cluster } from '../driver/cluster.js'

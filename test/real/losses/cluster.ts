@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { cpSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import type { ClusterStatus } from '../../../roles/kube_status/lib/status.js'
+import type { ClusterStatus } from '../../../roles/lib/status/status.js'
 import { type Lab, stateOf } from '../../lab/lab.js'
 import { Cluster, isKubeadm } from '../driver/cluster.js'
 import { eventually } from '../driver/eventually.js'

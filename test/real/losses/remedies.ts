@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import type { Diagnosis, Step } from '../../../roles/kube_status/lib/diagnosis/types.js'
+import type { Diagnosis, Step } from '../../../roles/lib/status/diagnosis/types.js'
 import { sleep } from '../../lab/run.js'
 import { eventually } from '../driver/eventually.js'
 import type { LossyCluster } from './cluster.js'

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import type { Diagnosis } from '../../../roles/kube_status/lib/diagnosis/types.js'
+import type { Diagnosis } from '../../../roles/lib/status/diagnosis/types.js'
 import { keeper, type LossyCluster } from './cluster.js'
 import { diagnosis, follow, recover } from './remedies.js'
 

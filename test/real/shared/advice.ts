@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Diagnosis, Step } from '../../../roles/kube_status/lib/diagnosis/types.js'
+import type { Diagnosis, Step } from '../../../roles/lib/status/diagnosis/types.js'
 import type { Cluster } from '../driver/cluster.js'
 import { eventually } from '../driver/eventually.js'
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import type { Step, Summary } from '../../../roles/kube_plan/lib/summary.js'
+import type { Step, Summary } from '../../../roles/lib/plan/summary.js'
 import type { Cluster } from '../driver/cluster.js'
 import type { Report } from '../driver/report.js'
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { ClusterStatus } from '../../../roles/kube_status/lib/status.js'
+import type { ClusterStatus } from '../../../roles/lib/status/status.js'
 import type { Cluster } from '../driver/cluster.js'
 
 /** Runs status.yaml, asserts success and returns its data. */

@@ -20,7 +20,7 @@ server.hosts = { 'server-1': server.hosts['server-1']! }
 const examples = roleExamples
   .filter(({ kind }) => kind === 'playbook')
   .map(({ role, text }) => {
-    const asPlay = `- hosts: server:agent\n  become: true\n  roles: [kube_distribution]\n  tasks:\n${text.replace(/^(?=.)/gm, '    ')}`
+    const asPlay = `- hosts: server:agent\n  become: true\n  roles: [kube_cluster]\n  tasks:\n${text.replace(/^(?=.)/gm, '    ')}`
     return [role, /^[- ] hosts:/m.test(text) ? text : asPlay] as const
   })
 

@@ -1,7 +1,7 @@
 import { mkdtempSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import type { Summary } from '../../../roles/kube_plan/lib/summary.js'
+import type { Summary } from '../../../roles/lib/plan/summary.js'
 import { k3sHosts } from '../../lab/k3s/hosts.js'
 import { issue } from '../../lab/k3s/src/pki/issue.js'
 import { openLab } from '../../lab/lab.js'

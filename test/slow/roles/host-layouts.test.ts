@@ -51,7 +51,7 @@ it('airgap_dir uploads the custom images that match the architecture of the host
     'shared.tar.zst': '',
     'etcd-v3.5.21-linux-amd64.tar.gz': '',
   })
-  await runRole('k3s_binary', { airgap_dir: folder, k3s_bin_dir: '/opt/airgap' })
+  await runRole('k3s_service/binary', { airgap_dir: folder, k3s_bin_dir: '/opt/airgap' })
   expect(await sh('ls /var/lib/rancher/k3s/agent/images')).toBe('app.tar\nshared.tar.zst')
 })
 
@@ -69,7 +69,7 @@ it.each(['controller', 'host'])(
     await once(mirror.listen(0, address), 'listening')
     onTestFinished(() => void mirror.close())
     if (downloader === 'host') await lab.install(host, 'curl')
-    await runRole('k3s_binary', {
+    await runRole('k3s_service/binary', {
       airgap_dir: null,
       k3s_bin_dir: `/opt/${downloader}`,
       k3s_mirror: `http://${address}:${(mirror.address() as AddressInfo).port}/{tag}`,

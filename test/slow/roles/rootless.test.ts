@@ -43,7 +43,7 @@ const playbookWith = (...parts: object[]): string => {
 const userPlaybook = () => playbookWith({ include_role: { name: 'k3s_rootless', tasks_from: 'user' } })
 const servicePlaybook = () =>
   playbookWith(
-    { include_role: { name: 'k3s_binary' } },
+    { include_role: { name: 'k3s_service', tasks_from: 'binary' } },
     { include_role: { name: 'k3s_rootless', tasks_from: 'service' } },
   )
 const exec = async (command: string): Promise<string> => (await lab.exec('server-1', command)).stdout.trim()

@@ -67,7 +67,7 @@ describe('a copy of a role', () => {
     ['', 'has no tsplay_version'],
   ])('is refused with the line %j, also by a playbook that does not run it', (line, found) => {
     const cwd = projectWith('roles/k3s_token')
-    restamp(`${cwd}/roles/k3s_token/meta/main.yaml`, line)
+    restamp(`${cwd}/roles/k3s_credentials/meta/main.yaml`, line)
     expect(errorsOf(cwd, 'status.yaml')).toEqual([
       `role-copy: roles/k3s_token replaces the shipped role k3s_token, and ${found}. This is tsplay ${readVersion()}`,
     ])
@@ -90,7 +90,7 @@ describe('a copy of a role', () => {
     const dir = temporaryFolder({
       'roles/k3s_reset/meta/main.yaml': stamp,
       'roles/k3s_reset/tasks/main.yaml':
-        '- copy: { src: <%= role_path %>/../k3s_token/files/replace.sh, dest: <%= playbook_dir %>/out }\n',
+        '- copy: { src: <%= role_path %>/../k3s_credentials/files/replace.sh, dest: <%= playbook_dir %>/out }\n',
     })
     const ran = await play('- { hosts: h1, gather_facts: false, roles: [k3s_reset] }\n', { dir })
     expect(ran.exitCode, ran.stdout).toBe(0)

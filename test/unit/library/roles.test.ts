@@ -82,8 +82,8 @@ it('rejects duplicate function and fact group names', async () => {
 it('uses the edited function of a copied role, which imports from other shipped roles', async () => {
   const dir = temporaryFolder()
   cpSync(join(root, 'roles/k3s_reset'), join(dir, 'roles/k3s_reset'), { recursive: true })
-  cpSync(join(root, 'roles/kube_scale'), join(dir, 'roles/kube_scale'), { recursive: true })
-  appendFileSync(join(dir, 'roles/kube_scale/lib/scale.ts'), '// Edited.\n')
+  cpSync(join(root, 'roles/kube_remove'), join(dir, 'roles/kube_remove'), { recursive: true })
+  appendFileSync(join(dir, 'roles/kube_remove/functions/remove.ts'), '// Edited.\n')
   const file = join(dir, 'roles/k3s_reset/functions/reset.ts')
   writeFileSync(file, readFileSync(file, 'utf8').replace("'k3s-agent'", "'edited'"))
   const call = debugPlaybook('k3sResetServices({ k3s_reset_owned_items: [] }).join()')
@@ -91,14 +91,16 @@ it('uses the edited function of a copied role, which imports from other shipped 
   expect((await play(call)).messages).toEqual(['h1: k3s,k3s-agent'])
 })
 
-it('picks up a change in lib/ of a copied role', async () => {
-  const dir = temporaryFolder()
-  cpSync(join(root, 'roles/kube_plan'), join(dir, 'roles/kube_plan'), { recursive: true })
-  const call = () => play(debugPlaybook("kubeAllServersProblems('it', ['a'], []).join()"), { dir })
-  expect((await call()).messages.join()).toContain('it needs all')
-  const file = join(dir, 'roles/kube_plan/lib/rules/servers.ts')
-  writeFileSync(file, readFileSync(file, 'utf8').replace('needs all', 'wants all'))
-  expect((await call()).messages.join()).toContain('it wants all')
+it('does not take the shared code of the shipped roles for a role', async () => {
+  const site = '- { hosts: h1, gather_facts: false, roles: [lib] }\n'
+  const dir = temporaryFolder({ 'roles/lib/tasks/main.yaml': '- debug: { msg: own }\n' })
+  expect((await play(site, { dir })).messages).toEqual(['h1: own'])
+  expect((await play(site)).stderr).toContain("no role 'lib'")
+})
+
+it('refuses a role that is no longer shipped, and names the changelog', async () => {
+  const { exitCode, stderr } = await play('- { hosts: h1, roles: [kube_survey] }\n')
+  expect([exitCode, stderr]).toEqual([1, expect.stringMatching(/no role 'kube_survey'.*CHANGELOG.md/s)])
 })
 
 it('runs the examples of docs/role-code.md', async () => {

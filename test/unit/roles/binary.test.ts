@@ -19,7 +19,7 @@ it.each([
   chmodSync(file, 0o755)
   const magic = { groups: { server: ['s'], agent: [] }, ansible_play_hosts: ['s'], facts: { k3s: {} } }
   const given = { s: { magic, vars: { k3s_release: release } } }
-  const check = String(onEach(['k3s_cluster', 'k3s_binary'], given, 'k3s_validate_command').s)
+  const check = String(onEach(['k3s_cluster', 'k3s_service'], given, 'k3s_validate_command').s)
   const ran = spawnSync('sh', ['-c', check.replace('%s', file)], { encoding: 'utf8' })
   expect(ran.status, ran.stderr).toBe(status)
   expect(ran.stderr).toContain(message)

@@ -12,8 +12,7 @@ const namesIn = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].m
 
 const sharedRoles = [
   ...['preflight', 'node_prep', 'container_runtime', 'cgroup_driver', 'firewall', 'api_vip'],
-  ...['kube_ca', 'kube_node', 'kube_patch', 'kube_remove', 'kube_scale', 'kube_status', 'kube_verify'],
-  ...['kube_dns', 'kube_reboot', 'kube_rolling', 'kube_survey'],
+  ...['kube_node', 'kube_remove', 'kube_status', 'kube_verify', 'kube_reboot', 'kube_rolling'],
 ]
 
 /** The names of all k3s roles, variables, results, functions and modules. */
@@ -43,11 +42,11 @@ for (const name of [
 // Options of restore.yaml, which the diagnosis only prints.
 for (const name of ['delete_stale', 'snapshot_token_file']) k3sNames.delete(name)
 
-it.each(sharedRoles)('%s depends only on kube_distribution', (role) => {
-  expect(parse(read(`${role}/meta/main.yaml`)).dependencies).toEqual(['kube_distribution'])
+it.each(sharedRoles)('%s depends only on kube_cluster', (role) => {
+  expect(parse(read(`${role}/meta/main.yaml`)).dependencies).toEqual(['kube_cluster'])
 })
 
-it.each([...sharedRoles, 'kube_cluster'])('%s uses no name defined by a k3s role', (role) => {
+it.each([...sharedRoles, 'kube_common'])('%s uses no name defined by a k3s role', (role) => {
   const used = files
     .filter((path) => path.startsWith(`${role}/`) && !path.includes('/meta/'))
     .flatMap((path) =>
@@ -60,23 +59,23 @@ it.each([...sharedRoles, 'kube_cluster'])('%s uses no name defined by a k3s role
 })
 
 it.each(['k3s', 'kubeadm'])('%s defines exactly the variables that the shared roles read', (distribution) => {
-  const contract = read('kube_cluster/vars/main/record.yaml') + read('kube_cluster/defaults/main.yaml')
+  const contract = read('kube_common/vars/main/record.yaml') + read('kube_common/defaults/main.yaml')
   const expected = namesIn(contract, /kube_distribution \+ '(\w+)'/g).map((name) => distribution + name)
   expect(Object.keys(parse(read(`${distribution}_cluster/vars/main/record.yaml`))).sort()).toEqual(
     expected.sort(),
   )
 })
 
-const steps = readdirSync(`${roles}kube_distribution/tasks`)
+const steps = readdirSync(`${roles}kube_cluster/tasks/steps`)
 
-it.each(['k3s', 'kubeadm'])('kube_distribution includes every step of %s', (distribution) => {
+it.each(['k3s', 'kubeadm'])('kube_cluster includes every step of %s', (distribution) => {
   const included = steps.filter((step) =>
-    read(`kube_distribution/tasks/${step}`).includes(`${distribution}_distribution`),
+    read(`kube_cluster/tasks/steps/${step}`).includes(`${distribution}_cluster`),
   )
-  expect(readdirSync(`${roles}${distribution}_distribution/tasks`)).toEqual(included)
+  expect(readdirSync(`${roles}${distribution}_cluster/tasks/steps`)).toEqual(included)
 })
 
 it('the README lists the steps', () => {
-  const listed = namesIn(read('kube_distribution/README.md'), /^\| `([a-z-]+)` \|/gm)
+  const listed = namesIn(read('kube_cluster/README.md'), /^\| `([a-z-]+)` \|/gm)
   expect(listed.map((step) => `${step}.yaml`).sort()).toEqual(steps.toSorted())
 })

@@ -91,7 +91,7 @@ describe('deferred includes', () => {
     expect(allNodes(plays.flatMap(({ nodes }) => nodes)).length).toBeLessThanOrEqual(400)
   })
 
-  it.each(['ha.yaml', 'kubeadm.yaml'])('load no role of a feature that %s does not use', (name) => {
+  it.each(['ha.yaml', 'kubeadm.yaml'])('load no file of a feature that %s does not use', (name) => {
     const [disk, paths] = [diskFiles(), new Set<string>()]
     const files = { ...disk, read: (path: string) => paths.add(path) && disk.read(path) }
     const given = {
@@ -101,8 +101,10 @@ describe('deferred includes', () => {
     }
     loadPlan({ ...given, files, cwd: root, allowDeferral: true })
     const roles = [...paths].map((path) => /\/roles\/(\w+)\/(tasks|vars|defaults)/.exec(path)?.[1])
-    expect(roles).toContain('kube_survey')
-    expect(roles.filter((role) => /^(kube_dns|kubeadm_(etcd|external_ca))$/.test(role ?? ''))).toEqual([])
+    expect(roles).toContain('kube_cluster')
+    expect(
+      [...paths].filter((path) => /\/(kubeadm_etcd\/(tasks|vars|defaults)|tasks\/(dns|sign)\b)/.test(path)),
+    ).toEqual([])
   })
 
   it('are loaded eagerly if a role was edited after the build', () => {
@@ -166,7 +168,7 @@ describe('deferred includes', () => {
   it('do not hide that a copied role has an incompatible module', () => {
     const module = `import { defineControl, z } from 'tsplay'
       export default defineControl({ name: 'k8s_wait', doc: { summary: 'Apply', examples: [] }, args: z.strictObject({}), run: () => ({}) })`
-    const files = { ...copyOf('kube_modules'), 'roles/kube_modules/library/k8s_wait.ts': module }
+    const files = { ...copyOf('kube_common'), 'roles/kube_common/library/k8s_wait.ts': module }
     const found = problemsOf(true, '', files)
     expect(JSON.stringify(found)).toContain('k8s_wait')
     expect(found).toEqual(problemsOf(false, '', files))

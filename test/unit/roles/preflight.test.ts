@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { settingsProblems } from '../../../roles/k3s_distribution/lib/settings.js'
+import { settingsProblems } from '../../../roles/lib/k3s/settings.js'
 import { kubePreflightModule } from '../../../roles/preflight/library/kube_preflight.js'
 import { type HostFixture, onEach } from './variables.js'
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { causes } from '../../../roles/kube_status/lib/diagnosis/types.js'
+import { causes } from '../../../roles/lib/status/diagnosis/types.js'
 import { failedItem } from '../../../runner/engine/task/item.js'
 import { problemFields } from '../../../runner/engine/task/problems.js'
 import { ModuleFailure } from '../../../runner/modules/kit/module.js'
@@ -24,7 +24,7 @@ it('each fail and assert has a code', () => {
 })
 
 it('the catalogue has exactly the codes in use, each once', () => {
-  const status = sources.find(({ path }) => path === 'roles/kube_status/lib/status.ts')!
+  const status = sources.find(({ path }) => path === 'roles/lib/status/status.ts')!
   const used = new Set([
     ...checks
       .flatMap((args) => textOf(child(args, 'code')) ?? [])

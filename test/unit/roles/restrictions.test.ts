@@ -7,9 +7,13 @@ import {
   kubeOpenSubjects,
   kubeRequiringSettings,
 } from '../../../roles/firewall/functions/restrictions.js'
-import { blockedClients } from '../../../roles/firewall/lib/clients.js'
-import { elementsOf, type Restrictions, restrictingTable } from '../../../roles/firewall/lib/restrictions.js'
-import { nodePorts } from '../../../roles/k3s_cluster/lib/ports.js'
+import { blockedClients } from '../../../roles/lib/host/firewall/clients.js'
+import {
+  elementsOf,
+  type Restrictions,
+  restrictingTable,
+} from '../../../roles/lib/host/firewall/restrictions.js'
+import { nodePorts } from '../../../roles/lib/k3s/ports.js'
 
 const ports = nodePorts(
   { apiServer: true, etcd: false, agent: true },

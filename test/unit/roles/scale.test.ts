@@ -34,7 +34,7 @@ const playbook = `- hosts: k3s_cluster
   tasks:
     - set_fact: { kube_cluster_info: ${JSON.stringify(queryResult)} }
       when: "['s1', 's2'].includes(inventory_hostname)"
-    - import_role: { name: kube_scale }
+    - import_role: { name: kube_remove, tasks_from: scale }
       vars: { kube_answers: "<%= ['s1', 's2'].map(host => combine(hostvars[host].kube_cluster_info, { host })) %>", k3s_external_database: true }
     - import_role: { name: kube_remove, tasks_from: plan }
       vars: { cluster_remove_names: <%= kube_scale_removals %> }

@@ -1,19 +1,19 @@
 /** Opens the marks of Nodes, and the HelmCharts, that earlier releases have left in a cluster. */
 import { expect, it } from 'vitest'
-import { chartSpec } from '../../../roles/kube_addons/lib/kinds.js'
-import { entriesOf } from '../../../roles/kube_addons/lib/plan/ownership.js'
-import { objectsWithPolicy } from '../../../roles/kube_addons/lib/plan/policy.js'
+import { readRecord } from '../../../roles/lib/cluster/node-record.js'
+import type { KubeObject } from '../../../roles/lib/kubernetes/manifest.js'
+import { markChanges } from '../../../roles/lib/node/marks.js'
+import { chartSpec } from '../../../roles/lib/objects/kinds.js'
+import { entriesOf } from '../../../roles/lib/objects/plan/ownership.js'
+import { objectsWithPolicy } from '../../../roles/lib/objects/plan/policy.js'
 import {
   secretsOfChart,
   withInlineValues,
   withValuesSecret,
-} from '../../../roles/kube_addons/lib/secrets/chart-secrets.js'
-import { readRecord as readObjectRecord } from '../../../roles/kube_addons/lib/state/record.js'
-import { openChecks } from '../../../roles/kube_checks/lib/checks.js'
-import { readRecord } from '../../../roles/kube_cluster/lib/node-record.js'
-import type { KubeObject } from '../../../roles/kube_modules/lib/manifest.js'
-import { markChanges } from '../../../roles/kube_node/lib/marks.js'
-import { nodeOf } from '../../../roles/kube_status/lib/items.js'
+} from '../../../roles/lib/objects/secrets/chart-secrets.js'
+import { readRecord as readObjectRecord } from '../../../roles/lib/objects/state/record.js'
+import { openChecks } from '../../../roles/lib/plan/checks.js'
+import { nodeOf } from '../../../roles/lib/status/items.js'
 import { readStored } from '../../support/stored.js'
 import { cluster } from './plan/clusters.js'
 import { situationOf } from './plan/situations.js'

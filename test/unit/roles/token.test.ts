@@ -6,7 +6,7 @@ import { afterAll, describe, expect, it } from 'vitest'
 import { shells } from '../../support/cases.js'
 import { temporaryFolder } from '../../support/playbook.js'
 
-const script = fileURLToPath(new URL('../../../roles/k3s_token/files/replace.sh', import.meta.url))
+const script = fileURLToPath(new URL('../../../roles/k3s_credentials/files/replace.sh', import.meta.url))
 
 describe.each(shells())('replace.sh under $name', ({ argv, env, close }) => {
   afterAll(close)

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { stringify } from 'yaml'
-import { bashrcLine, planCopy, planRemoval } from '../../../roles/k3s_server/lib/user-kubeconfig.js'
+import { bashrcLine, planCopy, planRemoval } from '../../../roles/lib/k3s/user-kubeconfig.js'
 import { sha256 } from '../../../runner/library/kit.js'
 import { newCluster } from '../../support/kubeconfigs.js'
 

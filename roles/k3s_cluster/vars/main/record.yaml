@@ -1,4 +1,4 @@
-# The k3s values that shared roles read as kube_NAME. roles/kube_cluster/vars/main/record.yaml documents each of them.
+# The k3s values that shared roles read as kube_NAME. roles/kube_common/vars/main/record.yaml documents each of them.
 # Servers in upgrade order: etcd-only servers first, control-plane-only servers last.
 k3s_servers: "<%= kube_distribution === 'k3s' ? k3sServers({ groups, server_group, hostvars }) : [] %>"
 k3s_agents: <%= k3s_agent_hosts.filter(host => !kube_spare.includes(host)) %>

@@ -1,4 +1,4 @@
-# The k3s installation on this host (see kube_ownership/lib/k3s/read.ts), or null until kube_ownership has run. Shards never run
+# The k3s installation on this host (see lib/ownership/k3s/read.ts), or null until the host is read. Shards never run
 # that role, because they cannot read other hosts.
 k3s_actual: "<%= vars.kube_keeps_settings === undefined ? null : vars.kube_own_facts?.k3s ?? vars.kube_installation?.k3s ?? null %>"
 k3s_installed_dir: "<%= k3s_actual?.role && k3s_actual.binary ? dirname(k3s_actual.binary) : null %>"

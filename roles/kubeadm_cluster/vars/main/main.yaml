@@ -17,7 +17,7 @@ kubeadm_has_etcd_hosts: <%= kubeadm_etcd_hosts.length > 0 && !kubeadmJoinedStack
 
 # The node's own settings if tsplay has not configured it (Found in lib/found.ts), or null. They override the inventory.
 kubeadm_found: <%= kube_own_facts?.kubeadm?.found ?? null %>
-# The recorded state of this host, or the initial state that kubeadm_adopt has computed in this run.
+# The recorded state of this host, or the initial state that the adoption has computed in this run.
 kubeadm_state: <%= vars.kubeadm_adoption?.states?.[inventory_hostname] ?? facts.kubeadm.state %>
 kubeadm_is_joined: <%= facts.kubeadm.foreign || facts.kubeadm.state.joined !== undefined %>
 # A node keeps the name that it joined with, also if the host name changes.

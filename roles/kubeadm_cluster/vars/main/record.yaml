@@ -1,4 +1,4 @@
-# The kubeadm values of the variables that shared roles read as kube_NAME. See roles/kube_cluster/vars/main/record.yaml.
+# The kubeadm values of the variables that shared roles read as kube_NAME. See roles/kube_common/vars/main/record.yaml.
 kubeadm_servers: "<%= kube_distribution === 'kubeadm' ? groups[server_group] : [] %>"
 kubeadm_agents: <%= kubeadm_agent_hosts.filter(host => !kube_spare.includes(host)) %>
 kubeadm_nodes: <%= [...kubeadm_servers, ...kubeadm_agent_hosts] %>

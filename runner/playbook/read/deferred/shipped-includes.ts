@@ -9,6 +9,10 @@ export interface VariableNames {
 export interface ShippedInclude extends VariableNames {
   /** The variables that its tasks set at run time. */
   readonly sets: string
+  /** The modules that its tasks use. */
+  readonly modules: string
+  /** The options of the entry points that it runs. */
+  readonly options: string
   /** The roles that it runs. Their variables are listed separately, in `shippedRoles`. */
   readonly roles: string
   /** The arguments of each `import_role` inside it. An import makes the role's variables visible in the whole play. */
@@ -19,8 +23,6 @@ export interface ShippedInclude extends VariableNames {
 
 /** The summary of a shipped role's variables. */
 export interface ShippedRole extends VariableNames {
-  /** The options in its argument spec. */
-  readonly options: string
   /** The variables whose values are masked. */
   readonly secrets: string
 }

@@ -30,10 +30,11 @@ export function findSummary(
   const isDefined = (name: string) => sets.includes(name) || layers.some(({ vars }) => vars.has(name))
   if (deferral.neededNames.some(isDefined)) return undefined
   for (const role of splitNames(include.roles)) usedRoles.add(`${deferral.root}roles/${role}`)
-  const options = roles.flatMap((role) => splitNames(role.options))
+  const options = splitNames(include.options)
   return {
     task: summaryTask(task, layers, { sets, uses: splitNames(include.uses), options }),
     changesInventory: include.changesInventory,
+    modules: splitNames(include.modules),
     secrets: roles.flatMap((role) => splitNames(role.secrets)),
     imports: include.imports,
   }

@@ -1,6 +1,7 @@
 import { basename, dirname, resolve } from 'node:path'
 import { didYouMean } from '../../../errors.js'
-import { isNamesake } from '../../../library/copies.js'
+import { isNamesake, isRemovedRoleName } from '../../../library/copies.js'
+import { sharedCode } from '../../../library/find.js'
 import type { Span } from '../../../source.js'
 import type { ParseContext, Reader } from '../context.js'
 import { isShipped } from '../language.js'
@@ -33,8 +34,9 @@ export function roleFolder(name: string, context: RoleSearchContext, reader: Rea
 
 /** Shipped playbooks and roles skip a role of the project that only has the name of a shipped role. */
 function isSkipped(path: string, { playbookDir, role }: RoleSearchContext, reader: Reader): boolean {
+  if (isShipped(path, reader)) return basename(path) === sharedCode
   const isForShipped = [playbookDir, role?.path].some((dir) => dir && isShipped(`${dir}/`, reader))
-  return isForShipped && !isShipped(path, reader) && isNamesake(path, reader.files)
+  return isForShipped && isNamesake(path, reader.files)
 }
 
 /** Resolves a role name, or a path if it is written literally. Reports an error if the role does not exist. */
@@ -66,7 +68,9 @@ export function findRole(
     code: 'missing-role',
     message: `no role '${name}' in ${folders.join(', ')}`,
     span,
-    hint: guess && `did you mean '${guess}'?`,
+    hint: isRemovedRoleName(name, reader.files)
+      ? "tsplay no longer ships this role. CHANGELOG.md says what to use, under 'Roles'"
+      : guess && `did you mean '${guess}'?`,
   })
   return undefined
 }

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { afterAll, expect, it } from 'vitest'
-import { stepFunctions } from '../../../../roles/kubeadm_cluster/lib/step-functions.js'
+import { stepFunctions } from '../../../../roles/lib/kubeadm/step-functions.js'
 import { hasKubernetes, kubernetesTools } from '../../../support/api-server.js'
 import { temporaryFolder } from '../../../support/playbook.js'
 

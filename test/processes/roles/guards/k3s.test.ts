@@ -53,7 +53,7 @@ describe.runIf(isLinux)('a restore', () => {
 
 it.runIf(isLinux)('no file gets an empty token', () => {
   const { root, run, read } = host({ 'etc/rancher/k3s/config.yaml': 'token: old\n' })
-  expect(run('k3s_token/replace.sh', ['write', 'k3s', root, root], 'old\n\n').status).toBe(1)
+  expect(run('k3s_credentials/replace.sh', ['write', 'k3s', root, root], 'old\n\n').status).toBe(1)
   expect(read('etc/rancher/k3s/config.yaml')).toBe('token: old\n')
 })
 
@@ -63,7 +63,7 @@ it.runIf(isLinux)('no scheduled backup is made during a restore', () => {
     k3s: 'echo k3s version "v1.$$"',
     df: 'echo; echo disk 9000 0 9000',
   })
-  const backUp = () => run('k3s_sqlite/scheduled.sh', [root, '1', '60', 'k3s']).status
+  const backUp = () => run('k3s_backup/scheduled.sh', [root, '1', '60', 'k3s']).status
   expect(backUp()).toBe(0)
   const before = list('tsplay')
   write('etc/rancher/k3s/.tsplay-restore', '')

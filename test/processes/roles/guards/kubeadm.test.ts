@@ -109,12 +109,12 @@ describe.runIf(isLinux)('a server', () => {
       ['-cf', 'var/lib/etcd/tsplay-keys.tar', `--exclude=${missing}`, '-C', 'etc/kubernetes', '.'],
       { cwd: root },
     )
-    expect(run('kubeadm_restore/unpack.sh', ['pod']).status === 0).toBe(succeeds)
+    expect(run('kubeadm_backup/unpack.sh', ['pod']).status === 0).toBe(succeeds)
   })
 
   it('keeps its data and keys if no snapshot is unpacked', () => {
     const { run, read } = host(files)
-    expect(run('kubeadm_restore/replace.sh', ['stacked']).status).toBe(1)
+    expect(run('kubeadm_backup/replace.sh', ['stacked']).status).toBe(1)
     expect([read(data), read('etc/kubernetes/pki/ca.key')]).toEqual(['live', 'key'])
   })
 
@@ -127,10 +127,10 @@ describe.runIf(isLinux)('a server', () => {
       Object.fromEntries(idle.map((name) => [name, ''])),
     )
     write('proc/mounts', `disk ${root}/var/lib/kubelet/volume ext4\n`)
-    expect([run('kubeadm_reset/clean.sh', ['socket']).status, read(file)]).toEqual([1, 'paid'])
+    expect([run('kubeadm_node/clean.sh', ['socket']).status, read(file)]).toEqual([1, 'paid'])
     write('proc/mounts', '')
     // The state does not name this etcd as the node's own.
-    expect([run('kubeadm_reset/clean.sh', ['socket']).status, read(file), read(data)]).toEqual([
+    expect([run('kubeadm_node/clean.sh', ['socket']).status, read(file), read(data)]).toEqual([
       0,
       null,
       'live',

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { expect, it, onTestFinished } from 'vitest'
-import { kubeadmAirgapFiles } from '../../../../roles/kubeadm_install/functions/airgap.js'
+import { kubeadmAirgapFiles } from '../../../../roles/kubeadm_node/functions/airgap.js'
 import { sha256 } from '../../../../runner/expression/helpers/text.js'
 import { expectProblem, readReport } from '../../../real/driver/report.js'
 import { startMirror } from '../../../support/mirror.js'

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeEach, describe, expect, test } from 'vitest'
-import { readDefinitions } from '../../../../roles/kube_modules/lib/definitions.js'
+import { readDefinitions } from '../../../../roles/lib/kubernetes/definitions.js'
 import { shellNames } from '../../../lab/modules/shells.js'
 import { localController, runModule, shellNamed, shells } from '../../../support/cases.js'
 import { findModule } from '../../../support/library.js'

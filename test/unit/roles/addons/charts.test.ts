@@ -6,10 +6,10 @@ import {
   kubeExpandDirectories,
   kubeManifestProblems,
 } from '../../../../roles/kube_addons/functions/manifests.js'
-import { packChart, unpackChart } from '../../../../roles/kube_addons/lib/chart/archive.js'
-import { crdsOf } from '../../../../roles/kube_addons/lib/chart/contents.js'
-import { chooseVersion, readIndex } from '../../../../roles/kube_addons/lib/chart/versions.js'
-import { originOf } from '../../../../roles/kube_addons/lib/input/origin.js'
+import { packChart, unpackChart } from '../../../../roles/lib/objects/chart/archive.js'
+import { crdsOf } from '../../../../roles/lib/objects/chart/contents.js'
+import { chooseVersion, readIndex } from '../../../../roles/lib/objects/chart/versions.js'
+import { originOf } from '../../../../roles/lib/objects/input/origin.js'
 import { crd } from '../../../real/objects/samples.js'
 import { temporaryFolder } from '../../../support/playbook.js'
 

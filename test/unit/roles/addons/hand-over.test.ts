@@ -1,17 +1,17 @@
 import { expect, it } from 'vitest'
 import { kubeChartFiles } from '../../../../roles/kube_addons/functions/charts.js'
-import { isDowngrade, isEarlierVersion } from '../../../../roles/kube_addons/lib/chart/versions.js'
-import { withHandOver } from '../../../../roles/kube_addons/lib/handover/initial.js'
-import { sourceKey } from '../../../../roles/kube_addons/lib/input/request.js'
-import { overwriteLoss } from '../../../../roles/kube_addons/lib/plan/losses.js'
-import { planOf } from '../../../../roles/kube_addons/lib/plan/plan.js'
+import type { KubeObject } from '../../../../roles/lib/kubernetes/manifest.js'
+import { isDowngrade, isEarlierVersion } from '../../../../roles/lib/objects/chart/versions.js'
+import { withHandOver } from '../../../../roles/lib/objects/handover/initial.js'
+import { sourceKey } from '../../../../roles/lib/objects/input/request.js'
+import { overwriteLoss } from '../../../../roles/lib/objects/plan/losses.js'
+import { planOf } from '../../../../roles/lib/objects/plan/plan.js'
 import {
   type AddonRecord,
   lineOf,
   readRecord,
   recordObject,
-} from '../../../../roles/kube_addons/lib/state/record.js'
-import type { KubeObject } from '../../../../roles/kube_modules/lib/manifest.js'
+} from '../../../../roles/lib/objects/state/record.js'
 import { chart, live, map, release, situationOf } from '../plan/situations.js'
 
 const source = (state: string, objects: KubeObject[], origin?: string) => ({

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest'
 import { parse, stringify } from 'yaml'
-import { parseManifest } from '../../../../roles/kube_addons/lib/input/manifest.js'
 import {
   kubeChartConfigs,
   kubeFirstConfigs,
   kubeTraefikValuesText,
-} from '../../../../roles/kube_traefik/functions/configs.js'
-import { notesAfter, notesBefore, upgradeProblems } from '../../../../roles/kube_traefik/lib/notes.js'
+} from '../../../../roles/kube_addons/functions/configs.js'
+import { parseManifest } from '../../../../roles/lib/objects/input/manifest.js'
+import { notesAfter, notesBefore, upgradeProblems } from '../../../../roles/lib/objects/traefik-notes.js'
 
 const values = {
   ports: {

@@ -4,7 +4,7 @@ import {
   kubeChartFiles,
   kubeHelmArguments,
 } from '../../../../roles/kube_addons/functions/charts.js'
-import { parseValuesFile, valuesText } from '../../../../roles/kube_addons/lib/input/values-file.js'
+import { parseValuesFile, valuesText } from '../../../../roles/lib/objects/input/values-file.js'
 import { readableValues } from '../../../support/helm-values.js'
 
 it.each(readableValues)('reads %j as Helm 4 does', (text, values) => {

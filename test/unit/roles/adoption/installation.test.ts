@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { settingChanges, settingsAfter } from '../../../../roles/k3s_cluster/lib/installation/changes.js'
-import { maskSecrets } from '../../../../roles/kube_ownership/lib/k3s/secrets.js'
+import { settingChanges, settingsAfter } from '../../../../roles/lib/k3s/installation-changes.js'
+import { maskSecrets } from '../../../../roles/lib/ownership/k3s/secrets.js'
 import {
   configPath,
   dataDir,

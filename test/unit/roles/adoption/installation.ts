@@ -1,4 +1,4 @@
-import { readInstallation } from '../../../../roles/kube_ownership/lib/k3s/read.js'
+import { readInstallation } from '../../../../roles/lib/ownership/k3s/read.js'
 
 export const unitPath = '/etc/systemd/system/k3s.service'
 export const configPath = '/etc/rancher/k3s/config.yaml'

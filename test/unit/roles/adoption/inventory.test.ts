@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import { parse } from 'yaml'
-import { describeCluster } from '../../../../roles/k3s_adopt/lib/describe.js'
-import { listedNodes } from '../../../../roles/k3s_adopt/lib/listed-nodes.js'
-import { inventoryText } from '../../../../roles/kube_adopt/lib/inventory.js'
+import { inventoryText } from '../../../../roles/lib/inventory/adopt/inventory.js'
+import { describeCluster } from '../../../../roles/lib/k3s/adopt/describe.js'
+import { listedNodes } from '../../../../roles/lib/k3s/adopt/listed-nodes.js'
 import { load } from '../../inventory/support.js'
 
 /** Builds a Node object with the annotations of k3s, in which secrets are masked with asterisks. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import type { Takeover } from '../../../../roles/k3s_adopt/lib/losses.js'
-import { describeLosses } from '../../../../roles/k3s_adopt/lib/refusal.js'
+import type { Takeover } from '../../../../roles/lib/k3s/adopt/losses.js'
+import { describeLosses } from '../../../../roles/lib/k3s/adopt/refusal.js'
 import { dataDir, installation, installerUnit, pem, tsplayFiles, unitPath } from './installation.js'
 
 const takeover = (actual: Takeover['actual'], settings: object = {}, more: Partial<Takeover> = {}) =>

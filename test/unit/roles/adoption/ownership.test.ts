@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { readIdentity } from '../../../../roles/kube_cluster/lib/identity.js'
-import { type Installations, readOthers } from '../../../../roles/kube_ownership/lib/installations.js'
-import { findCluster, identityOf, ownerOf } from '../../../../roles/kube_ownership/lib/owner.js'
-import { describeHosts, remainingData } from '../../../../roles/kube_ownership/lib/reset-report.js'
+import { readIdentity } from '../../../../roles/lib/cluster/identity.js'
+import { type Installations, readOthers } from '../../../../roles/lib/ownership/installations.js'
+import { findCluster, identityOf, ownerOf } from '../../../../roles/lib/ownership/owner.js'
+import { describeHosts, remainingData } from '../../../../roles/lib/ownership/reset-report.js'
 import {
   configPath,
   dataDir,

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
-import { kubeconfigProblem, kubeconfigText } from '../../../../roles/kube_kubeconfig/lib/file.js'
+import { kubeconfigProblem, kubeconfigText } from '../../../../roles/lib/access/file.js'
 import {
   addCluster,
   type ClusterAccess,
   type Kubeconfig,
   removeCluster,
-} from '../../../../roles/kube_kubeconfig/lib/kubeconfig.js'
+} from '../../../../roles/lib/access/kubeconfig.js'
 import { fromYaml } from '../../../../runner/library/kit.js'
 import { newCluster } from '../../../support/kubeconfigs.js'
 

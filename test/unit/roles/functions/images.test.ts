@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { kubePauseImage } from '../../../../roles/cgroup_driver/functions/release.js'
-import { k3sVerifyImage } from '../../../../roles/k3s_distribution/functions/images.js'
+import { k3sVerifyImage } from '../../../../roles/k3s_cluster/functions/test-image.js'
 import { vars } from './given.js'
 
 const kube_runtime = { pause_image: 'docker.io/rancher/mirrored-pause:3.6' }

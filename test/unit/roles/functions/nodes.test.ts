@@ -6,29 +6,29 @@ import {
   kubeUnknownPeers,
 } from '../../../../roles/firewall/functions/firewall.js'
 import { k3sMajorityStopped } from '../../../../roles/k3s_cluster/functions/cluster.js'
-import { k3sServerSwitches } from '../../../../roles/k3s_cluster/functions/server.js'
 import {
   k3sLeavingAddresses,
   k3sNewServer,
   k3sRemoveArguments,
-} from '../../../../roles/k3s_distribution/functions/remove.js'
+} from '../../../../roles/k3s_cluster/functions/remove.js'
+import { k3sServerSwitches } from '../../../../roles/k3s_cluster/functions/server.js'
+import { k3sTokenReport, k3sTokenServer } from '../../../../roles/k3s_credentials/functions/token.js'
 import {
   k3sResetRest,
   k3sResetServices,
   k3sResetUnknown,
 } from '../../../../roles/k3s_reset/functions/reset.js'
 import { k3sAdmission } from '../../../../roles/k3s_service/functions/server.js'
-import { k3sTokenReport, k3sTokenServer } from '../../../../roles/k3s_token/functions/token.js'
 import { k3sCharts } from '../../../../roles/kube_addons/functions/charts.js'
 import { k3sManifestSources, k3sUnclearManifests } from '../../../../roles/kube_addons/functions/manifests.js'
-import { kubeNodeHosts } from '../../../../roles/kube_remove/functions/remove.js'
-import { kubeNotCleaned } from '../../../../roles/kube_scale/functions/remove.js'
 import {
   kubeFullAnswers,
   kubeQueryErrors,
   kubeQueryResults,
   kubeUnaskedServers,
-} from '../../../../roles/kube_state/functions/answers.js'
+} from '../../../../roles/kube_cluster/functions/answers.js'
+import { kubeNodeHosts } from '../../../../roles/kube_remove/functions/remove.js'
+import { kubeNotCleaned } from '../../../../roles/kube_remove/functions/scale.js'
 import { kubePodsAreDone } from '../../../../roles/kube_verify/functions/verify.js'
 import { vars } from './given.js'
 

@@ -8,7 +8,7 @@ import {
   kubeRemovalCordons,
   kubeRemovalOutcome,
 } from '../../../../roles/kube_remove/functions/outcome.js'
-import { kubeadmResumesRebuild } from '../../../../roles/kubeadm_restore/functions/restore.js'
+import { kubeadmResumesRebuild } from '../../../../roles/kubeadm_backup/functions/restore.js'
 import { kubeHostProbe } from '../../../../roles/node_prep/functions/probe.js'
 
 it('a removal owns its own cordons and those of an interrupted removal, but not those of the user', () => {

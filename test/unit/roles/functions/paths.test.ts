@@ -1,6 +1,6 @@
 import { homedir } from 'node:os'
 import { expect, it } from 'vitest'
-import { kubeControllerPath } from '../../../../roles/kube_cluster/functions/paths.js'
+import { kubeControllerPath } from '../../../../roles/kube_common/functions/paths.js'
 
 it.each([
   ['status.json', undefined, `${process.cwd()}/status.json`],

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { kubePendingUpdates } from '../../../../roles/kube_patch/functions/updates.js'
+import { kubePendingUpdates } from '../../../../roles/kube_reboot/functions/updates.js'
 
 it('lists pending and held-back updates', () => {
   expect(kubePendingUpdates(['any curl 8.1', 'any runc 1.3', 'update curl 8.1'], '', false)).toEqual({

@@ -6,8 +6,8 @@ import {
   configureContainerd,
   hasLogins,
   pauseImageOf,
-} from '../../../../roles/cgroup_driver/lib/containerd-config.js'
-import { hostsFiles } from '../../../../roles/kubeadm_cluster/lib/registries.js'
+} from '../../../../roles/lib/host/cgroup-driver/containerd-config.js'
+import { hostsFiles } from '../../../../roles/lib/kubeadm/registries.js'
 
 const cri = 'io.containerd.grpc.v1.cri'
 const runc = `plugins."${cri}".containerd.runtimes.runc`

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { rangesWithout, sshAccess, withoutSsh } from '../../../../roles/firewall/lib/ssh.js'
-import { type UfwRule, ufwAdmits, ufwChanges } from '../../../../roles/firewall/lib/ufw.js'
+import { rangesWithout, sshAccess, withoutSsh } from '../../../../roles/lib/host/firewall/ssh.js'
+import { type UfwRule, ufwAdmits, ufwChanges } from '../../../../roles/lib/host/firewall/ufw.js'
 
 const listening = ['listenaddress 0.0.0.0:22', 'listenaddress [::]:2222']
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { k3sSnapshotSettings } from '../../../../roles/k3s_cluster/functions/snapshots.js'
-import { parseInterval } from '../../../../roles/kube_backup/lib/interval.js'
-import { scheduleFailure, scheduleOf } from '../../../../roles/kube_backup/lib/schedule.js'
+import { parseInterval } from '../../../../roles/lib/backup/interval.js'
+import { scheduleFailure, scheduleOf } from '../../../../roles/lib/backup/schedule.js'
 import { cluster, findings } from './findings.js'
 
 it.each([

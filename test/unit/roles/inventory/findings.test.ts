@@ -1,6 +1,6 @@
 import { resolve } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { strayWord } from '../../../../roles/kube_ownership/lib/k3s/flags.js'
+import { strayWord } from '../../../../roles/lib/ownership/k3s/flags.js'
 import { serverFlags } from '../../../lab/k3s/src/config/flags.js'
 import { runInFolder, temporaryFolder } from '../../../support/playbook.js'
 import { cluster, findings, firstLine } from './findings.js'

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { kubeadmFromKubespray } from '../../../../roles/kubeadm_kubespray/functions/kubespray.js'
+import { kubeadmFromKubespray } from '../../../../roles/kubeadm_cluster/functions/kubespray.js'
 import { documentedVariables } from '../../../../runner/library/role-options.js'
 import { cluster, findings } from './findings.js'
 
@@ -10,7 +10,7 @@ const namesOf = (installer: string): string[] =>
 const wordsIn = (texts: readonly string[]) => new Set(texts.join(' ').match(/[\w*]+/g))
 
 it.each(['k3s-ansible', 'techno-tim', 'pyratlabs'])('each variable of %s is used or named', (installer) => {
-  const code = ['k3s_cluster/defaults/main', 'k3s_cluster/vars/main/record', 'kube_cluster/defaults/main']
+  const code = ['k3s_cluster/defaults/main', 'k3s_cluster/vars/main/record', 'kube_common/defaults/main']
     .map((file) => read(`roles/${file}.yaml`))
     .join()
   const isUsed = (name: string) =>

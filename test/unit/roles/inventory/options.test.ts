@@ -54,7 +54,7 @@ it.each([
 ])('%s chooses %s by the group variables %s', async (file, pattern, vars, expected) => {
   const playbook = `- ${lineOf(file, pattern)}
   gather_facts: false
-  roles: [kube_distribution]
+  roles: [kube_cluster]
   tasks: [{ debug: { msg: chosen } }]
 `
   const { messages, stderr } = await run(playbook, vars)

@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { expect, it } from 'vitest'
-import { kubeInventoryPath, kubeOptionPath } from '../../../../roles/kube_cluster/functions/paths.js'
+import { kubeInventoryPath, kubeOptionPath } from '../../../../roles/kube_common/functions/paths.js'
 import { runInFolder, temporaryFolder } from '../../../support/playbook.js'
 
 /** Runs the tasks on a local server whose inventory is in `prod/`, with a playbook in `plays/`. */
@@ -33,7 +33,7 @@ it('finds extra_manifests where copy looks, and otherwise beside the inventory',
 it('finds airgap_dir beside the inventory', async () => {
   const dir = temporaryFolder({ 'plays/a': '', 'prod/airgap/k3s': '' })
   const { messages } = await run(dir, { airgap_dir: 'airgap' }, [
-    { import_role: { name: 'k3s_binary' }, when: false },
+    { import_role: { name: 'k3s_service', tasks_from: 'binary' }, when: false },
     { debug: { msg: '<%= k3s_airgap_root %>' } },
   ])
   expect(messages).toEqual([`s1: ${dir}/prod/airgap`])

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import { kubeadmAddonPlan } from '../../../../roles/kubeadm_cluster/functions/addons.js'
-import { appliedHashes } from '../../../../roles/kubeadm_cluster/lib/addons.js'
-import { wantedState } from '../../../../roles/kubeadm_cluster/lib/state.js'
-import type { NodeSettings } from '../../../../roles/kubeadm_cluster/lib/types.js'
+import { appliedHashes } from '../../../../roles/lib/kubeadm/addons.js'
+import { wantedState } from '../../../../roles/lib/kubeadm/state.js'
+import type { NodeSettings } from '../../../../roles/lib/kubeadm/types.js'
 import { readStored } from '../../../support/stored.js'
 import { settings } from './given.js'
 

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
-import { adoptedState, type Candidate } from '../../../../roles/kubeadm_adopt/lib/adoption.js'
-import { describeCluster } from '../../../../roles/kubeadm_adopt/lib/describe.js'
-import { plannedChanges } from '../../../../roles/kubeadm_adopt/lib/planned.js'
-import { refusalOf } from '../../../../roles/kubeadm_adopt/lib/refusal.js'
-import { foundNode, manifestPath } from '../../../../roles/kubeadm_cluster/lib/found.js'
-import type { Texts } from '../../../../roles/kubeadm_cluster/lib/node-files.js'
+import { adoptedState, type Candidate } from '../../../../roles/lib/kubeadm/adopt/adoption.js'
+import { describeCluster } from '../../../../roles/lib/kubeadm/adopt/describe.js'
+import { plannedChanges } from '../../../../roles/lib/kubeadm/adopt/planned.js'
+import { refusalOf } from '../../../../roles/lib/kubeadm/adopt/refusal.js'
+import { foundNode, manifestPath } from '../../../../roles/lib/kubeadm/found.js'
+import type { Texts } from '../../../../roles/lib/kubeadm/node-files.js'
 import {
   candidate,
   cluster,

@@ -1,17 +1,17 @@
 import { expect, it } from 'vitest'
 import { parse } from 'yaml'
+import { kubeadmRestorePod } from '../../../../roles/kubeadm_backup/functions/restore.js'
 import {
   kubeadmBridgeFiles,
   kubeadmDefaultManifest,
   kubeadmNetworkObjects,
-} from '../../../../roles/kubeadm_addons/functions/network.js'
+} from '../../../../roles/kubeadm_node/functions/network.js'
 import {
   argumentList,
   initDocuments,
   joinDocument,
   kubeletFiles,
-} from '../../../../roles/kubeadm_cluster/lib/documents.js'
-import { kubeadmRestorePod } from '../../../../roles/kubeadm_restore/functions/restore.js'
+} from '../../../../roles/lib/kubeadm/documents.js'
 import { temporaryFolder } from '../../../support/playbook.js'
 import { settings } from './given.js'
 

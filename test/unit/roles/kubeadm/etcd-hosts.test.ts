@@ -1,7 +1,4 @@
 import { describe, expect, it } from 'vitest'
-import { newAuthority, newKey, signCertificate } from '../../../../roles/kube_ca/lib/sign.js'
-import { planOf } from '../../../../roles/kube_plan/lib/plan.js'
-import { entriesOf, summaryOf } from '../../../../roles/kube_plan/lib/summary.js'
 import { kubeRebootChange } from '../../../../roles/kube_reboot/functions/change.js'
 import { kubeadmEtcdGroup } from '../../../../roles/kubeadm_cluster/functions/etcd-group.js'
 import {
@@ -11,11 +8,14 @@ import {
   kubeadmEtcdWanted,
 } from '../../../../roles/kubeadm_etcd/functions/etcd.js'
 import { kubeadmEtcdStatus } from '../../../../roles/kubeadm_etcd/functions/status.js'
-import { etcdProblems } from '../../../../roles/kubeadm_etcd/lib/guards.js'
-import { parseLook } from '../../../../roles/kubeadm_etcd/lib/look.js'
-import { planEtcd } from '../../../../roles/kubeadm_etcd/lib/plan.js'
-import { currentRelease } from '../../../../roles/kubeadm_etcd/lib/release.js'
-import type { EtcdHost, EtcdRequest, Look, Server } from '../../../../roles/kubeadm_etcd/lib/types.js'
+import { etcdProblems } from '../../../../roles/lib/kubeadm/etcd/guards.js'
+import { parseLook } from '../../../../roles/lib/kubeadm/etcd/look.js'
+import { planEtcd } from '../../../../roles/lib/kubeadm/etcd/plan.js'
+import { currentRelease } from '../../../../roles/lib/kubeadm/etcd/release.js'
+import type { EtcdHost, EtcdRequest, Look, Server } from '../../../../roles/lib/kubeadm/etcd/types.js'
+import { newAuthority, newKey, signCertificate } from '../../../../roles/lib/pki/sign.js'
+import { planOf } from '../../../../roles/lib/plan/plan.js'
+import { entriesOf, summaryOf } from '../../../../roles/lib/plan/summary.js'
 import { kubeEtcdHostProblems } from '../../../../roles/preflight/functions/etcd.js'
 import { cluster } from '../plan/clusters.js'
 

@@ -1,11 +1,11 @@
 import { stringify } from 'yaml'
-import type { AdoptionRequest, Candidate } from '../../../../roles/kubeadm_adopt/lib/adoption.js'
-import { readNode } from '../../../../roles/kubeadm_adopt/lib/node.js'
-import { maskSecrets } from '../../../../roles/kubeadm_adopt/lib/secrets.js'
-import type { ClusterNode, ClusterReading } from '../../../../roles/kubeadm_adopt/lib/types.js'
-import { foundNode, manifestPath } from '../../../../roles/kubeadm_cluster/lib/found.js'
-import type { Texts } from '../../../../roles/kubeadm_cluster/lib/node-files.js'
-import type { NodeSettings } from '../../../../roles/kubeadm_cluster/lib/types.js'
+import type { AdoptionRequest, Candidate } from '../../../../roles/lib/kubeadm/adopt/adoption.js'
+import { readNode } from '../../../../roles/lib/kubeadm/adopt/node.js'
+import { maskSecrets } from '../../../../roles/lib/kubeadm/adopt/secrets.js'
+import type { ClusterNode, ClusterReading } from '../../../../roles/lib/kubeadm/adopt/types.js'
+import { foundNode, manifestPath } from '../../../../roles/lib/kubeadm/found.js'
+import type { Texts } from '../../../../roles/lib/kubeadm/node-files.js'
+import type { NodeSettings } from '../../../../roles/lib/kubeadm/types.js'
 import { addressOf, settings } from './given.js'
 
 const flagsOf: Readonly<Record<string, string[]>> = {

@@ -1,13 +1,9 @@
-import { combineAnswers } from '../../../../roles/kubeadm_cluster/lib/cluster-info.js'
-import { planProblems } from '../../../../roles/kubeadm_cluster/lib/guards.js'
-import type { Member } from '../../../../roles/kubeadm_cluster/lib/members.js'
-import {
-  type PlannedHost,
-  type PlanRequest,
-  planCluster,
-} from '../../../../roles/kubeadm_cluster/lib/plan.js'
-import { wantedState } from '../../../../roles/kubeadm_cluster/lib/state.js'
-import type { KubeadmFacts, NodeSettings } from '../../../../roles/kubeadm_cluster/lib/types.js'
+import { combineAnswers } from '../../../../roles/lib/kubeadm/cluster-info.js'
+import { planProblems } from '../../../../roles/lib/kubeadm/guards.js'
+import type { Member } from '../../../../roles/lib/kubeadm/members.js'
+import { type PlannedHost, type PlanRequest, planCluster } from '../../../../roles/lib/kubeadm/plan.js'
+import { wantedState } from '../../../../roles/lib/kubeadm/state.js'
+import type { KubeadmFacts, NodeSettings } from '../../../../roles/lib/kubeadm/types.js'
 
 /** Returns the address of a host: 192.0.2.11 for s1, 192.0.2.21 for a1. */
 export const addressOf = (name: string) => `192.0.2.${name.startsWith('s') ? 1 : 2}${name[1]}`

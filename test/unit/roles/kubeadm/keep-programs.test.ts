@@ -4,7 +4,7 @@ import { resolve } from 'node:path'
 import { expect, it } from 'vitest'
 import { temporaryFolder } from '../../../support/playbook.js'
 
-const script = resolve(import.meta.dirname, '../../../../roles/kubeadm_install/files/keep-programs.sh')
+const script = resolve(import.meta.dirname, '../../../../roles/kubeadm_node/files/keep-programs.sh')
 
 it("keeps the user's program once, and no link of tsplay", () => {
   const bin = temporaryFolder({ kubectl: 'mine' })

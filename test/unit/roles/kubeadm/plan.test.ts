@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { etcdProblem } from '../../../../roles/kubeadm_cluster/lib/guards.js'
-import { phasesOf } from '../../../../roles/kubeadm_cluster/lib/phases.js'
+import { etcdProblem } from '../../../../roles/lib/kubeadm/guards.js'
+import { phasesOf } from '../../../../roles/lib/kubeadm/phases.js'
 import { readStored } from '../../../support/stored.js'
 import { fresh, joined, member, plan, queryResult, settings } from './given.js'
 

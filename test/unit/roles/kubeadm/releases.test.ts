@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { obsoleteSettings } from '../../../../roles/kubeadm_cluster/lib/obsolete.js'
-import { kubeadmHostCheck } from '../../../../roles/kubeadm_distribution/functions/check.js'
+import { kubeadmHostCheck } from '../../../../roles/kubeadm_cluster/functions/check.js'
+import { obsoleteSettings } from '../../../../roles/lib/kubeadm/obsolete.js'
 
 describe('settings that a release no longer accepts', () => {
   const etcd = (local: Record<string, unknown>) => ({ etcd: { local } })

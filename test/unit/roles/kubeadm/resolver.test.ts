@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process'
 import { expect, it } from 'vitest'
-import { kubeletFiles } from '../../../../roles/kubeadm_cluster/lib/documents.js'
-import { resolverScript, withResolver } from '../../../../roles/kubeadm_cluster/lib/resolver.js'
+import { kubeletFiles } from '../../../../roles/lib/kubeadm/documents.js'
+import { resolverScript, withResolver } from '../../../../roles/lib/kubeadm/resolver.js'
 import { temporaryFolder } from '../../../support/playbook.js'
 import { settings } from './given.js'
 

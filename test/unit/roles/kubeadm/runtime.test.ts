@@ -1,15 +1,12 @@
 import { describe, expect, it } from 'vitest'
-import { configureContainerd } from '../../../../roles/cgroup_driver/lib/containerd-config.js'
+import { kubeadmRuntimeEnvironment } from '../../../../roles/kubeadm_node/functions/runtime.js'
+import { configureContainerd } from '../../../../roles/lib/host/cgroup-driver/containerd-config.js'
+import { containerdProblem, containerdWarning } from '../../../../roles/lib/kubeadm/containerd.js'
 import {
   containerdRegistries,
   hostsFiles,
   registryProblems,
-} from '../../../../roles/kubeadm_cluster/lib/registries.js'
-import {
-  containerdProblem,
-  containerdWarning,
-} from '../../../../roles/kubeadm_distribution/lib/containerd.js'
-import { kubeadmRuntimeEnvironment } from '../../../../roles/kubeadm_node/functions/runtime.js'
+} from '../../../../roles/lib/kubeadm/registries.js'
 
 const base = { driver: 'systemd', binDir: '/bin', confDir: '/conf', pauseImage: '' }
 

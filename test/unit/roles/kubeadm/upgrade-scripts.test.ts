@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { stepFunctions } from '../../../../roles/kubeadm_cluster/lib/step-functions.js'
+import { stepFunctions } from '../../../../roles/lib/kubeadm/step-functions.js'
 import { temporaryFolder } from '../../../support/playbook.js'
 
 const script = readFileSync(

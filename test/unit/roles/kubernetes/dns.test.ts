@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { planDns } from '../../../../roles/kube_dns/lib/plan.js'
+import { planDns } from '../../../../roles/lib/objects/dns.js'
 import { cluster, findings } from '../inventory/findings.js'
 
 const node = (name: string, key?: string) =>

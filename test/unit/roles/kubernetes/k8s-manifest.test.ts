@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { covers } from '../../../../roles/kube_modules/lib/compare.js'
-import { isInvalid, objectText, resourceWord } from '../../../../roles/kube_modules/lib/manifest.js'
+import { covers } from '../../../../roles/lib/kubernetes/compare.js'
+import { isInvalid, objectText, resourceWord } from '../../../../roles/lib/kubernetes/manifest.js'
 
 const secret = { apiVersion: 'v1', kind: 'Secret', metadata: { name: 's' }, stringData: { p: 'hunter2' } }
 const live = {

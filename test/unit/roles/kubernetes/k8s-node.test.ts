@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { heldPods, heldText } from '../../../../roles/kube_modules/lib/budgets.js'
-import type { NodeInfo } from '../../../../roles/kube_modules/lib/node.js'
-import { readNode } from '../../../../roles/kube_modules/lib/node.js'
-import { planNode } from '../../../../roles/kube_modules/lib/node-plan.js'
-import { selects } from '../../../../roles/kube_modules/lib/selectors.js'
-import { k8sNode } from '../../../../roles/kube_modules/library/k8s_node.js'
+import { k8sNode } from '../../../../roles/kube_common/library/k8s_node.js'
+import { heldPods, heldText } from '../../../../roles/lib/kubernetes/budgets.js'
+import type { NodeInfo } from '../../../../roles/lib/kubernetes/node.js'
+import { readNode } from '../../../../roles/lib/kubernetes/node.js'
+import { planNode } from '../../../../roles/lib/kubernetes/node-plan.js'
+import { selects } from '../../../../roles/lib/kubernetes/selectors.js'
 
 const node: NodeInfo = readNode(
   JSON.stringify({

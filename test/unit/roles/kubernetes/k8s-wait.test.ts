@@ -1,7 +1,7 @@
 import { chmodSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { k8sWait } from '../../../../roles/kube_modules/library/k8s_wait.js'
+import { k8sWait } from '../../../../roles/kube_common/library/k8s_wait.js'
 import { HostError } from '../../../../runner/modules/kit/module.js'
 import { localHost } from '../../../support/local-host.js'
 import { temporaryFolder } from '../../../support/playbook.js'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { planEviction } from '../../../../roles/kube_modules/lib/eviction.js'
-import { hasLabels } from '../../../../roles/kube_modules/lib/selectors.js'
+import { planEviction } from '../../../../roles/lib/kubernetes/eviction.js'
+import { hasLabels } from '../../../../roles/lib/kubernetes/selectors.js'
 
 const pod = (name: string, metadata: object = {}, fields: object = {}) => ({
   apiVersion: 'v1',

@@ -3,7 +3,7 @@ import {
   limitItems,
   namespaceSource,
   podSecurityProblem,
-} from '../../../../roles/kube_addons/lib/input/namespaces.js'
+} from '../../../../roles/lib/objects/input/namespaces.js'
 
 describe('cluster_namespaces', () => {
   it.each([

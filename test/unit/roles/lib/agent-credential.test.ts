@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import { k3sTokenForms } from '../../../../roles/k3s_agent/functions/agent.js'
-import { credentialOf, secretOf } from '../../../../roles/k3s_agent/lib/credential.js'
-import { k3sKeptRisks } from '../../../../roles/k3s_distribution/functions/status.js'
-import { parseToken } from '../../../../roles/kube_ownership/lib/k3s/token.js'
+import { k3sKeptRisks } from '../../../../roles/k3s_cluster/functions/status.js'
+import { credentialOf, secretOf } from '../../../../roles/lib/k3s/agent-credential.js'
+import { parseToken } from '../../../../roles/lib/ownership/k3s/token.js'
 
 const [server, separate, own] = ['K10aa::server:all', 'K10aa::node:agents', 'abcdef.0123456789abcdef']
 

@@ -1,6 +1,6 @@
 import { createPublicKey } from 'node:crypto'
 import { describe, expect, it } from 'vitest'
-import { continuesCa, withNewServiceKey } from '../../../../roles/k3s_certificates/lib/authority.js'
+import { continuesCa, withNewServiceKey } from '../../../../roles/lib/k3s/credentials/authority.js'
 import { issue, type Pair } from '../../../lab/k3s/src/pki/issue.js'
 
 const ca = (commonName: string, issuer?: Pair): Pair =>

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { certificateExpiry } from '../../../../roles/k3s_certificates/lib/certificates.js'
-import { firstToExpire } from '../../../../roles/kube_cluster/lib/certificates.js'
+import { firstToExpire } from '../../../../roles/lib/cluster/certificates.js'
+import { certificateExpiry } from '../../../../roles/lib/k3s/credentials/certificates.js'
 import { issue } from '../../../lab/k3s/src/pki/issue.js'
 
 const file = (path: string, days: number) => `== ${path}\n${issue({ commonName: 'x', days }).cert}`

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { checkConfigFindings } from '../../../../roles/k3s_distribution/lib/check-config.js'
+import { checkConfigFindings } from '../../../../roles/lib/k3s/check-config.js'
 
 it('extracts the failures of k3s check-config, ignoring colours and firewall findings', () => {
   const output = `

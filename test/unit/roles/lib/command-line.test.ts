@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { k3sWords } from '../../../../roles/k3s_cluster/lib/command-line.js'
+import { k3sWords } from '../../../../roles/lib/k3s/command-line.js'
 
 const defaults = { binary: 'k3s', dataDir: '/var/lib/rancher/k3s', port: 6443 }
 const other = { binary: 'k3s', dataDir: '/data', port: 8443 }

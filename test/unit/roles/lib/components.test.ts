@@ -1,9 +1,9 @@
 import { execFileSync } from 'node:child_process'
 import { expect, it } from 'vitest'
-import { compareWithBackup, savedSettings } from '../../../../roles/k3s_restore/lib/settings.js'
 import { k3sAwaitsCloudController, k3sDisabling } from '../../../../roles/k3s_upgrade/functions/components.js'
-import { componentPlan } from '../../../../roles/k3s_upgrade/lib/components/plan.js'
-import { disablesFile } from '../../../../roles/kube_ownership/lib/k3s/components.js'
+import { compareWithBackup, savedSettings } from '../../../../roles/lib/k3s/restore/settings.js'
+import { componentPlan } from '../../../../roles/lib/k3s/upgrade/components/plan.js'
+import { disablesFile } from '../../../../roles/lib/ownership/k3s/components.js'
 import { temporaryFolder } from '../../../support/playbook.js'
 
 it('matches manifests as k3s does', () => {

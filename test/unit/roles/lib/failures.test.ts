@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { explainFailure, isCrashing, logPatterns } from '../../../../roles/k3s_service/lib/failures.js'
+import { explainFailure, isCrashing, logPatterns } from '../../../../roles/lib/k3s/service/failures.js'
 
 const line = (level: string, message: string) =>
   `time="2026-12-18T03:40:47Z" level=${level} msg=${JSON.stringify(message)}`

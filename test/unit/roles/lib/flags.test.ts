@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { oneLine, readFlags } from '../../../../roles/kube_ownership/lib/k3s/flags.js'
+import { oneLine, readFlags } from '../../../../roles/lib/ownership/k3s/flags.js'
 
 it.each([
   ['--disable traefik \\\n--disable servicelb', '--disable traefik --disable servicelb'],

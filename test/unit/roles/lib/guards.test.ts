@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
 import { k3sStartsEarly } from '../../../../roles/k3s_cluster/functions/cluster.js'
-import { membersProblem } from '../../../../roles/k3s_cluster/lib/node-list.js'
-import { databaseCopies, withRelease } from '../../../../roles/k3s_restore/lib/saved-data.js'
-import { k3sRotationProblem } from '../../../../roles/k3s_token/functions/token.js'
-import type { KnownNode } from '../../../../roles/kube_cluster/lib/cluster-view.js'
+import { k3sRotationProblem } from '../../../../roles/k3s_credentials/functions/token.js'
+import type { KnownNode } from '../../../../roles/lib/cluster/cluster-view.js'
+import { membersProblem } from '../../../../roles/lib/k3s/node-list.js'
+import { databaseCopies, withRelease } from '../../../../roles/lib/k3s/restore/saved-data.js'
 import { vars } from '../functions/given.js'
 
 it.each([

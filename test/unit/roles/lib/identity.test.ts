@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { type InventoryHost, viewCluster } from '../../../../roles/kube_cluster/lib/cluster-view.js'
-import { recordText } from '../../../../roles/kube_cluster/lib/node-record.js'
-import { limitProblem } from '../../../../roles/kube_plan/lib/rules/reset.js'
-import { findLeaving } from '../../../../roles/kube_remove/lib/leaving.js'
-import { identityProblem, planScale } from '../../../../roles/kube_scale/lib/scale.js'
+import { type InventoryHost, viewCluster } from '../../../../roles/lib/cluster/cluster-view.js'
+import { recordText } from '../../../../roles/lib/cluster/node-record.js'
+import { findLeaving } from '../../../../roles/lib/membership/leaving.js'
+import { identityProblem, planScale } from '../../../../roles/lib/membership/scale.js'
+import { limitProblem } from '../../../../roles/lib/plan/rules/reset.js'
 import { asMessages } from '../../../support/problems.js'
 
 const node = (name: string, more = {}) => ({

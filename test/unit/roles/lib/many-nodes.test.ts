@@ -1,12 +1,17 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { kubeGroupedPeers } from '../../../../roles/firewall/functions/firewall.js'
-import { compact, without } from '../../../../roles/firewall/lib/blocks.js'
-import { firewallTable } from '../../../../roles/firewall/lib/open-ports.js'
-import { type GivenPeer, readPeer } from '../../../../roles/firewall/lib/sources.js'
-import { nodesToCompare, readNode } from '../../../../roles/k3s_cluster/lib/network-nodes.js'
-import { planNodeNetwork } from '../../../../roles/k3s_cluster/lib/node-network.js'
-import { identityProblems, medianClock, sameMachines, twinsOf } from '../../../../roles/preflight/lib/host.js'
+import { compact, without } from '../../../../roles/lib/host/firewall/blocks.js'
+import { firewallTable } from '../../../../roles/lib/host/firewall/open-ports.js'
+import { type GivenPeer, readPeer } from '../../../../roles/lib/host/firewall/sources.js'
+import {
+  identityProblems,
+  medianClock,
+  sameMachines,
+  twinsOf,
+} from '../../../../roles/lib/host/preflight/host.js'
+import { nodesToCompare, readNode } from '../../../../roles/lib/k3s/network-nodes.js'
+import { planNodeNetwork } from '../../../../roles/lib/k3s/node-network.js'
 import { cidrContains } from '../../../../runner/expression/helpers/addresses.js'
 
 const address = (n: number) => `10.0.${n >> 8}.${n & 255}`

@@ -1,14 +1,11 @@
 import { describe, expect, it } from 'vitest'
-import {
-  canEnableLater,
-  hasRotateKeys,
-} from '../../../../roles/k3s_secrets_encryption/lib/secrets-encryption.js'
-import { checkChange } from '../../../../roles/k3s_upgrade/lib/check.js'
+import { canEnableLater, hasRotateKeys } from '../../../../roles/lib/k3s/credentials/secrets-encryption.js'
+import { checkChange } from '../../../../roles/lib/k3s/upgrade/check.js'
 import {
   differences,
   type ServerConfig,
   settingsProblems,
-} from '../../../../roles/k3s_upgrade/lib/matching-settings.js'
+} from '../../../../roles/lib/k3s/upgrade/matching-settings.js'
 import { asMessages } from '../../../support/problems.js'
 
 describe('settings that must match on all servers', () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { readMarks } from '../../../../roles/kube_cluster/lib/marks.js'
 import { kubeMarkChanges, kubeNodeTable } from '../../../../roles/kube_node/functions/nodes.js'
+import { readMarks } from '../../../../roles/lib/cluster/marks.js'
 
 interface WantedNode {
   labels: Record<string, unknown>

@@ -4,7 +4,7 @@ import {
   type HostNetwork,
   type NetworkNode,
   planNodeNetwork,
-} from '../../../../roles/k3s_cluster/lib/node-network.js'
+} from '../../../../roles/lib/k3s/node-network.js'
 
 const cluster: ClusterNetwork = { families: [4], flannel: true }
 const none = { nodeIp: null, flannelIface: null }

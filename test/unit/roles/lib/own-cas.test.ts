@@ -5,8 +5,8 @@ import { readFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
-import type { HostFile, Layout } from '../../../../roles/kube_ca/lib/authorities.js'
-import { kubeCaFilesModule } from '../../../../roles/kube_ca/library/kube_ca_files.js'
+import { kubeCaFilesModule } from '../../../../roles/kube_cluster/library/kube_ca_files.js'
+import type { HostFile, Layout } from '../../../../roles/lib/pki/authorities.js'
 import { issue, type Pair } from '../../../lab/k3s/src/pki/issue.js'
 
 const tempDir = mkdtempSync(join(tmpdir(), 'tsplay-cas-'))

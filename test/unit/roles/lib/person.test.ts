@@ -1,10 +1,10 @@
 import { spawnSync } from 'node:child_process'
 import { expect, it } from 'vitest'
-import { newKey, signingRequest } from '../../../../roles/kube_ca/lib/sign.js'
-import { type ClusterObject, planAccess, recordOf } from '../../../../roles/kube_user_access/lib/access.js'
-import { credentialsOf, isCurrent } from '../../../../roles/kube_user_access/lib/credentials.js'
-import type { UserRequest } from '../../../../roles/kube_user_access/lib/request.js'
-import { k3sPersonRequestModule as module } from '../../../../roles/kube_user_access/library/k3s_person_request.js'
+import { k3sPersonRequestModule as module } from '../../../../roles/kube_kubeconfig/library/k3s_person_request.js'
+import { type ClusterObject, planAccess, recordOf } from '../../../../roles/lib/access/user/access.js'
+import { credentialsOf, isCurrent } from '../../../../roles/lib/access/user/credentials.js'
+import type { UserRequest } from '../../../../roles/lib/access/user/request.js'
+import { newKey, signingRequest } from '../../../../roles/lib/pki/sign.js'
 import { issue } from '../../../lab/k3s/src/pki/issue.js'
 
 const requestOf = (options: object) =>

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { beyondSize, sizesProblem, spareWithoutApi } from '../../../../roles/kube_remove/lib/pool-sizes.js'
-import { planScale } from '../../../../roles/kube_scale/lib/scale.js'
+import { beyondSize, sizesProblem, spareWithoutApi } from '../../../../roles/lib/membership/pool-sizes.js'
+import { planScale } from '../../../../roles/lib/membership/scale.js'
 import { asMessages } from '../../../support/problems.js'
 
 const agents = ['a', 'b', 'c']

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
+import { singlePorts } from '../../../../roles/lib/cluster/ports.js'
 import {
   flannelBackend,
   flannelName,
   listenersOf,
   type PortSettings,
-} from '../../../../roles/k3s_cluster/lib/ports.js'
-import { singlePorts } from '../../../../roles/kube_cluster/lib/ports.js'
+} from '../../../../roles/lib/k3s/ports.js'
 
 const settings: PortSettings = { api: 6443, loadBalancer: 6444, flannel: {}, registry: null, kubeProxy: true }
 const server = { apiServer: true, etcd: true, agent: true }

@@ -4,7 +4,7 @@ import {
   findReleaseFolder,
   listedFiles,
   releaseFiles,
-} from '../../../../roles/k3s_binary/lib/release-files.js'
+} from '../../../../roles/lib/k3s/release-files.js'
 
 const releaseFilesIn = (folder: string) => [`${folder}/k3s`, `${folder}/k3s-airgap-images-amd64.tar.zst`]
 const [old, next] = ['v1.34.2+k3s1', 'v1.35.0+k3s1']

@@ -1,11 +1,11 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { membersWithoutNode, parseMembers, parseNodes } from '../../../../roles/k3s_cluster/lib/node-list.js'
-import { type ClusterNode, viewCluster } from '../../../../roles/kube_cluster/lib/cluster-view.js'
-import { quorumOf, removalProblem, restartProblem } from '../../../../roles/kube_cluster/lib/quorum.js'
 import { kubeRemovalDrains } from '../../../../roles/kube_node/functions/drain.js'
-import { planRemoval } from '../../../../roles/kube_remove/lib/removal.js'
-import { reportRemoval } from '../../../../roles/kube_remove/lib/removal-report.js'
+import { type ClusterNode, viewCluster } from '../../../../roles/lib/cluster/cluster-view.js'
+import { quorumOf, removalProblem, restartProblem } from '../../../../roles/lib/cluster/quorum.js'
+import { membersWithoutNode, parseMembers, parseNodes } from '../../../../roles/lib/k3s/node-list.js'
+import { planRemoval } from '../../../../roles/lib/membership/removal.js'
+import { reportRemoval } from '../../../../roles/lib/membership/removal-report.js'
 import { asMessages } from '../../../support/problems.js'
 
 const server = (name: string, more: Partial<ClusterNode> = {}): ClusterNode => ({

@@ -1,10 +1,10 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import type { ClusterNode } from '../../../../roles/kube_cluster/lib/cluster-view.js'
-import { choosePool } from '../../../../roles/kube_remove/lib/pool.js'
-import { joinAddress, joinProblem } from '../../../../roles/kube_scale/lib/joining.js'
-import { reportPools } from '../../../../roles/kube_scale/lib/pool-report.js'
-import { planScale } from '../../../../roles/kube_scale/lib/scale.js'
+import type { ClusterNode } from '../../../../roles/lib/cluster/cluster-view.js'
+import { joinAddress, joinProblem } from '../../../../roles/lib/membership/joining.js'
+import { choosePool } from '../../../../roles/lib/membership/pool.js'
+import { reportPools } from '../../../../roles/lib/membership/pool-report.js'
+import { planScale } from '../../../../roles/lib/membership/scale.js'
 import { asMessages } from '../../../support/problems.js'
 
 const node = (host: string, ready = true) => ({ name: host, host, ready })

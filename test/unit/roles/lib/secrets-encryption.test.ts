@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import {
   parseEncryptionStatus,
   planEncryption,
-} from '../../../../roles/k3s_secrets_encryption/lib/secrets-encryption.js'
+} from '../../../../roles/lib/k3s/credentials/secrets-encryption.js'
 
 const unconfiguredStatus = 'Encryption Status: Disabled, no configuration file found\n'
 const prepared =

@@ -1,6 +1,6 @@
 import { resolve } from 'node:path'
 import { expect, it } from 'vitest'
-import { selinuxFolder } from '../../../../roles/k3s_distribution/lib/selinux.js'
+import { selinuxFolder } from '../../../../roles/lib/k3s/selinux.js'
 import { play } from '../../../support/playbook.js'
 
 it.each([
@@ -32,7 +32,7 @@ it.each([true, false])('unpacks k3s before its service starts unless SELinux is 
     `- hosts: all
   gather_facts: false
   vars: { node_prep_is_selinux: ${isOn}, k3s_is_first_server: <%= own === 1 %>, k3s_unpack_arguments: [--version], cluster_timeout_factor: 1 }
-  tasks: [{ import_tasks: ${resolve('roles/k3s_binary/tasks/unpack.yaml')} }]
+  tasks: [{ import_tasks: ${resolve('roles/k3s_service/tasks/binary/unpack.yaml')} }]
 `,
     { hosts: 2 },
   )

@@ -6,7 +6,7 @@ import {
   snapshotsInS3,
   snapshotsOnDisk,
   tokenFileAt,
-} from '../../../../roles/k3s_restore/lib/snapshots.js'
+} from '../../../../roles/lib/k3s/restore/snapshots.js'
 
 const file = (path: string, mtime = 1_700_000_000) => ({ path, size: 5, mtime })
 const disk = (host: string, ...names: string[]) =>

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { plainLine } from '../../../../roles/kube_status/lib/diagnosis/text.js'
-import type { ClusterItem } from '../../../../roles/kube_status/lib/items.js'
-import { type HostView, statusOf } from '../../../../roles/kube_status/lib/status.js'
-import { statusLines, statusRows } from '../../../../roles/kube_status/lib/status-text.js'
+import { plainLine } from '../../../../roles/lib/status/diagnosis/text.js'
+import type { ClusterItem } from '../../../../roles/lib/status/items.js'
+import { type HostView, statusOf } from '../../../../roles/lib/status/status.js'
+import { statusLines, statusRows } from '../../../../roles/lib/status/status-text.js'
 
 const linesOf = (...given: Parameters<typeof statusLines>) => statusLines(...given).map(plainLine)
 

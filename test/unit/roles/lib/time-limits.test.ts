@@ -58,7 +58,7 @@ it('only the known commands have a fixed time limit', () => {
   const files = [...yamlFiles, ...filesOf('roles', /\.(sh|ts)$/)].filter(({ text }) => fixed.test(text))
   expect(files.map(({ path }) => path).sort()).toEqual([
     // The module `k8s` ignores the result of this wait, and no role calls it.
-    'roles/kube_modules/lib/k8s-apply.ts',
+    'roles/lib/kubernetes/k8s-apply.ts',
     // This is a polling interval: the task repeats the script until conformance_timeout.
     'roles/node_conformance/files/wait.sh',
   ])
@@ -83,11 +83,11 @@ it('every wait has a variable', () => {
       'roles/kube_remove/tasks/drain.yaml',
       'roles/k3s_service/tasks/start-early.yaml',
       // These repeat a failed request a few times.
-      'roles/k3s_binary/tasks/download.yaml',
+      'roles/k3s_service/tasks/binary/download.yaml',
       'roles/k3s_agent/tasks/join-token.yaml',
       'roles/kube_verify/tasks/stage.yaml',
       'roles/firewall/tasks/web-ports.yaml',
-      'roles/kube_traefik/tasks/hand-over.yaml',
+      'roles/kube_addons/tasks/traefik/hand-over.yaml',
     ].sort(),
   )
 })

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { type KubeletFiles, readKubelet } from '../../../../roles/node_conformance/lib/kubelet.js'
-import { judge } from '../../../../roles/node_conformance/lib/result.js'
+import { type KubeletFiles, readKubelet } from '../../../../roles/lib/host/conformance/kubelet.js'
+import { judge } from '../../../../roles/lib/host/conformance/result.js'
 import { nodeConformanceCheckModule } from '../../../../roles/node_conformance/library/node_conformance_check.js'
 
 describe('readKubelet', () => {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { runArguments } from '../../../../roles/k3s_docker/lib/containers.js'
-import { parseContainer } from '../../../../roles/k3s_docker/lib/docker.js'
-import { type Found, planCluster } from '../../../../roles/k3s_docker/lib/plan.js'
-import { requestArgument } from '../../../../roles/k3s_docker/lib/request.js'
+import { runArguments } from '../../../../roles/lib/k3s/docker/containers.js'
+import { parseContainer } from '../../../../roles/lib/k3s/docker/docker.js'
+import { type Found, planCluster } from '../../../../roles/lib/k3s/docker/plan.js'
+import { requestArgument } from '../../../../roles/lib/k3s/docker/request.js'
 
 const version = 'v1.34.2+k3s1'
 const empty: Found = { containers: [], network: null, nodes: null }

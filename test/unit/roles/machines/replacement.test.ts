@@ -6,7 +6,7 @@ import {
   planJoins,
   type ReplacementRequest,
   successorsProblem,
-} from '../../../../roles/kube_scale/lib/replacement.js'
+} from '../../../../roles/lib/membership/replacement.js'
 import { asMessages } from '../../../support/problems.js'
 
 const [old, others] = [

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { findAddresses, namesToResolve } from '../../../../roles/kube_address/lib/addresses.js'
-import type { AddressNode } from '../../../../roles/kube_address/lib/node.js'
+import { findAddresses, namesToResolve } from '../../../../roles/lib/address/addresses.js'
+import type { AddressNode } from '../../../../roles/lib/address/node.js'
 
 /** A host whose first card has the default route. */
 const node = (host: string, listed: string, networks: (string | string[])[], more = {}): AddressNode => ({

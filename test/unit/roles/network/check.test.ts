@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { checkedNodes, pairsOf, unreadyNotes } from '../../../../roles/kube_network_check/lib/pairs.js'
-import { resultOf } from '../../../../roles/kube_network_check/lib/result.js'
+import { checkedNodes, pairsOf, unreadyNotes } from '../../../../roles/lib/status/network/pairs.js'
+import { resultOf } from '../../../../roles/lib/status/network/result.js'
 
 const known = (name: string, more = {}) => ({
   ...{ member: null, cordoned: false, voter: false, etcd: false },

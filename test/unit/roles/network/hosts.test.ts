@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { podZoneOf } from '../../../../roles/firewall/lib/firewalld.js'
-import { dropInPath, nftablesDropIn } from '../../../../roles/firewall/lib/service.js'
 import { k3sPauseImage } from '../../../../roles/k3s_cluster/functions/images.js'
 import { k3sRunsTraefik } from '../../../../roles/k3s_cluster/functions/network.js'
-import { cniFindings } from '../../../../roles/kubeadm_cluster/lib/cni.js'
+import { podZoneOf } from '../../../../roles/lib/host/firewall/firewalld.js'
+import { dropInPath, nftablesDropIn } from '../../../../roles/lib/host/firewall/service.js'
+import { cniFindings } from '../../../../roles/lib/kubeadm/cni.js'
 import { kubeNodeMac } from '../../../../roles/preflight/functions/identity.js'
 
 describe('the zone of the pods', () => {

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest'
-import { readRecord, recordText } from '../../../../roles/kube_cluster/lib/node-record.js'
-import { markChanges } from '../../../../roles/kube_node/lib/marks.js'
 import { kubePlanSummary } from '../../../../roles/kube_plan/functions/plan.js'
-import { planOf } from '../../../../roles/kube_plan/lib/plan.js'
 import {
   kubeDeadNodes,
   kubeFormerHosts,
   kubeLastRemoval,
-} from '../../../../roles/kube_prune/functions/prune.js'
-import { type DepartureRequest, planDepartures } from '../../../../roles/kube_prune/lib/departures.js'
-import type { Change } from '../../../../roles/kube_state/lib/request.js'
-import { inventoryHosts } from '../../../../roles/kube_state/lib/state.js'
+} from '../../../../roles/kube_remove/functions/prune.js'
+import { readRecord, recordText } from '../../../../roles/lib/cluster/node-record.js'
+import { type DepartureRequest, planDepartures } from '../../../../roles/lib/membership/departures.js'
+import { markChanges } from '../../../../roles/lib/node/marks.js'
+import { planOf } from '../../../../roles/lib/plan/plan.js'
+import type { Change } from '../../../../roles/lib/state/request.js'
+import { inventoryHosts } from '../../../../roles/lib/state/state.js'
 import { cluster, release, restart } from './clusters.js'
 
 const originOf = (host: string, groups = ['agent', 'gpu']) => ({

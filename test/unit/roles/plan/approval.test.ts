@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { approvalProblems, objectProblems } from '../../../../roles/kube_plan/lib/rules/approval.js'
-import type { Extras } from '../../../../roles/kube_plan/lib/summary.js'
-import type { Turn } from '../../../../roles/kube_plan/lib/turns.js'
+import { approvalProblems, objectProblems } from '../../../../roles/lib/plan/rules/approval.js'
+import type { Extras } from '../../../../roles/lib/plan/summary.js'
+import type { Turn } from '../../../../roles/lib/plan/turns.js'
 
 const turn = (action: Turn['action'], stops: Turn['stops'] = null) =>
   ({ action, stops, host: 'host-1', node: 'node-1' }) as Turn

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import { k3sCheckpoint } from '../../../../roles/k3s_cluster/functions/checkpoint.js'
 import { kubeRollbackLines } from '../../../../roles/kube_rolling/functions/rollback.js'
-import type { Change } from '../../../../roles/kube_state/lib/request.js'
 import { kubeadmCheckpoint } from '../../../../roles/kubeadm_node/functions/checkpoint.js'
+import type { Change } from '../../../../roles/lib/state/request.js'
 
 const change: Change = {
   host: 's1',

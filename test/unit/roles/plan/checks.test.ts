@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { type CheckRequest, labelOf, openChecks } from '../../../../roles/kube_checks/lib/checks.js'
-import { uncheckedLabel } from '../../../../roles/kube_cluster/lib/marks.js'
+import { uncheckedLabel } from '../../../../roles/lib/cluster/marks.js'
+import { type CheckRequest, labelOf, openChecks } from '../../../../roles/lib/plan/checks.js'
 import { cluster, type Host, plan, restart } from './clusters.js'
 
 function checksOf(

@@ -1,9 +1,9 @@
-import type { ClusterNode } from '../../../../roles/kube_cluster/lib/cluster-view.js'
-import { planOf } from '../../../../roles/kube_plan/lib/plan.js'
-import type { Change, Request } from '../../../../roles/kube_state/lib/request.js'
-import type { NodeSpec, Spec } from '../../../../roles/kube_state/lib/spec.js'
-import type { HostState, State } from '../../../../roles/kube_state/lib/state.js'
-import type { Volume } from '../../../../roles/kube_volumes/lib/volumes.js'
+import type { ClusterNode } from '../../../../roles/lib/cluster/cluster-view.js'
+import { planOf } from '../../../../roles/lib/plan/plan.js'
+import type { Change, Request } from '../../../../roles/lib/state/request.js'
+import type { NodeSpec, Spec } from '../../../../roles/lib/state/spec.js'
+import type { HostState, State } from '../../../../roles/lib/state/state.js'
+import type { Volume } from '../../../../roles/lib/volumes/volumes.js'
 
 export const release = 'v1.33.1+k3s1'
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { entriesOf } from '../../../../roles/kube_addons/lib/plan/ownership.js'
-import { planOf } from '../../../../roles/kube_addons/lib/plan/plan.js'
-import { lineOf, objectOfLine } from '../../../../roles/kube_addons/lib/state/record.js'
-import type { KubeObject } from '../../../../roles/kube_modules/lib/manifest.js'
+import type { KubeObject } from '../../../../roles/lib/kubernetes/manifest.js'
+import { entriesOf } from '../../../../roles/lib/objects/plan/ownership.js'
+import { planOf } from '../../../../roles/lib/objects/plan/plan.js'
+import { lineOf, objectOfLine } from '../../../../roles/lib/objects/state/record.js'
 import {
   chart,
   claim,

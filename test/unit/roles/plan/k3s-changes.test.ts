@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest'
 import { k3sOutdatedFiles } from '../../../../roles/k3s_service/functions/change.js'
-import { dueOf, type Found, type Wanted } from '../../../../roles/k3s_service/lib/change.js'
 import { k3sBeginsUpgrade } from '../../../../roles/k3s_upgrade/functions/plan.js'
 import {
   kubeHandledReasons,
   kubeRestartReasons,
   kubeRuntimeNeeds,
 } from '../../../../roles/kube_rolling/functions/reasons.js'
+import { dueOf, type Found, type Wanted } from '../../../../roles/lib/k3s/service/change.js'
 import { installation, tsplayFiles } from '../adoption/installation.js'
 import { vars } from '../functions/given.js'
 import { cluster, release } from './clusters.js'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { planOf } from '../../../../roles/kube_plan/lib/plan.js'
-import type { Change } from '../../../../roles/kube_state/lib/request.js'
+import { planOf } from '../../../../roles/lib/plan/plan.js'
+import type { Change } from '../../../../roles/lib/state/request.js'
 import { asMessages } from '../../../support/problems.js'
 import { cluster, type Given, type Host, plan, restart, volumeOn } from './clusters.js'
 

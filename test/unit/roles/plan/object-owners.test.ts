@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { entriesOf, isPolicyOnly } from '../../../../roles/kube_addons/lib/plan/ownership.js'
-import { type Entry, lineOf, readRecord } from '../../../../roles/kube_addons/lib/state/record.js'
-import type { KubeObject } from '../../../../roles/kube_modules/lib/manifest.js'
+import type { KubeObject } from '../../../../roles/lib/kubernetes/manifest.js'
+import { entriesOf, isPolicyOnly } from '../../../../roles/lib/objects/plan/ownership.js'
+import { type Entry, lineOf, readRecord } from '../../../../roles/lib/objects/state/record.js'
 import { chart, live, map, ofHelm, release, removalsOf, situationOf, withRecord } from './situations.js'
 
 const addon = (name: string) => live(`k3s.cattle.io/v1 Addon kube-system/${name}`)

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import type { ChartStep } from '../../../../roles/kube_addons/lib/plan/charts.js'
-import { lineOf } from '../../../../roles/kube_addons/lib/state/record.js'
-import type { KubeObject } from '../../../../roles/kube_modules/lib/manifest.js'
+import type { KubeObject } from '../../../../roles/lib/kubernetes/manifest.js'
+import type { ChartStep } from '../../../../roles/lib/objects/plan/charts.js'
+import { lineOf } from '../../../../roles/lib/objects/state/record.js'
 import { chart, deletedIn, live, map, ofHelm, release, removalsOf, situationOf } from './situations.js'
 
 const rbac = 'rbac.authorization.k8s.io/v1'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { settingLines, sharedSettings } from '../../../../roles/kube_plan/lib/own-settings.js'
+import { settingLines, sharedSettings } from '../../../../roles/lib/plan/own-settings.js'
 import { play } from '../../../support/playbook.js'
 
 it.each([

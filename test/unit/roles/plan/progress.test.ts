@@ -1,15 +1,11 @@
 import { describe, expect, it } from 'vitest'
-import { uidOf } from '../../../../roles/kube_addons/lib/kinds.js'
-import { entriesOf } from '../../../../roles/kube_addons/lib/plan/ownership.js'
-import type { Plan } from '../../../../roles/kube_addons/lib/plan/plan.js'
-import {
-  confirmedDeletions,
-  droppedIn,
-  interimEntries,
-} from '../../../../roles/kube_addons/lib/plan/progress.js'
-import type { Deletion } from '../../../../roles/kube_addons/lib/plan/removal/decide.js'
-import { lineOf } from '../../../../roles/kube_addons/lib/state/record.js'
-import type { KubeObject } from '../../../../roles/kube_modules/lib/manifest.js'
+import type { KubeObject } from '../../../../roles/lib/kubernetes/manifest.js'
+import { uidOf } from '../../../../roles/lib/objects/kinds.js'
+import { entriesOf } from '../../../../roles/lib/objects/plan/ownership.js'
+import type { Plan } from '../../../../roles/lib/objects/plan/plan.js'
+import { confirmedDeletions, droppedIn, interimEntries } from '../../../../roles/lib/objects/plan/progress.js'
+import type { Deletion } from '../../../../roles/lib/objects/plan/removal/decide.js'
+import { lineOf } from '../../../../roles/lib/objects/state/record.js'
 import { chart, claim, live, map, plan, release, situationOf } from './situations.js'
 
 describe('after the writes, a run', () => {

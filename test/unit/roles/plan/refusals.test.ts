@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import { newTokenProblems } from '../../../../roles/kube_plan/lib/rules/quorum.js'
-import { overwriteProblems, survivorProblems } from '../../../../roles/kube_plan/lib/rules/restore.js'
-import { runtimeProblems } from '../../../../roles/kube_plan/lib/rules/runtime.js'
-import { allServersProblems } from '../../../../roles/kube_plan/lib/rules/servers.js'
+import { newTokenProblems } from '../../../../roles/lib/plan/rules/quorum.js'
+import { overwriteProblems, survivorProblems } from '../../../../roles/lib/plan/rules/restore.js'
+import { runtimeProblems } from '../../../../roles/lib/plan/rules/runtime.js'
+import { allServersProblems } from '../../../../roles/lib/plan/rules/servers.js'
 import { asMessages } from '../../../support/problems.js'
 import { cluster } from './clusters.js'
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { kubeAgentBatches, kubeExceedsTurn } from '../../../../roles/kube_plan/functions/plan.js'
-import { type Plan, planOf } from '../../../../roles/kube_plan/lib/plan.js'
-import { heldPodsOf } from '../../../../roles/kube_survey/lib/pods.js'
+import { type Plan, planOf } from '../../../../roles/lib/plan/plan.js'
+import { heldPodsOf } from '../../../../roles/lib/state/held-pods.js'
 import { cluster, type Host, plan, release, restart, volumeOn } from './clusters.js'
 
 const hostsOf = ({ batches }: Plan) => batches.map(({ turns }) => turns.map(({ host }) => host).join('+'))

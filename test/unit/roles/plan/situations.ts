@@ -1,20 +1,20 @@
-import { requestArgs, requestOf } from '../../../../roles/kube_addons/lib/input/request.js'
-import { kindOf, uidOf } from '../../../../roles/kube_addons/lib/kinds.js'
-import type { ChartStep } from '../../../../roles/kube_addons/lib/plan/charts.js'
-import { entriesOf } from '../../../../roles/kube_addons/lib/plan/ownership.js'
-import { planOf } from '../../../../roles/kube_addons/lib/plan/plan.js'
-import { objectsWithPolicy, packagedConfigs } from '../../../../roles/kube_addons/lib/plan/policy.js'
-import { planRemovals } from '../../../../roles/kube_addons/lib/plan/removals.js'
-import type { Situation } from '../../../../roles/kube_addons/lib/plan/situation.js'
-import { plannedObjects } from '../../../../roles/kube_addons/lib/plan/text.js'
-import { Cluster } from '../../../../roles/kube_addons/lib/state/cluster.js'
+import type { KubeObject } from '../../../../roles/lib/kubernetes/manifest.js'
+import { requestArgs, requestOf } from '../../../../roles/lib/objects/input/request.js'
+import { kindOf, uidOf } from '../../../../roles/lib/objects/kinds.js'
+import type { ChartStep } from '../../../../roles/lib/objects/plan/charts.js'
+import { entriesOf } from '../../../../roles/lib/objects/plan/ownership.js'
+import { planOf } from '../../../../roles/lib/objects/plan/plan.js'
+import { objectsWithPolicy, packagedConfigs } from '../../../../roles/lib/objects/plan/policy.js'
+import { planRemovals } from '../../../../roles/lib/objects/plan/removals.js'
+import type { Situation } from '../../../../roles/lib/objects/plan/situation.js'
+import { plannedObjects } from '../../../../roles/lib/objects/plan/text.js'
+import { Cluster } from '../../../../roles/lib/objects/state/cluster.js'
 import {
   type Entry,
   objectOfLine,
   readRecord,
   recordObject,
-} from '../../../../roles/kube_addons/lib/state/record.js'
-import type { KubeObject } from '../../../../roles/kube_modules/lib/manifest.js'
+} from '../../../../roles/lib/objects/state/record.js'
 
 export function live(line: string, fields: object = {}, metadata: object = {}): KubeObject {
   const object = objectOfLine(line)

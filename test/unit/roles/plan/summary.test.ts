@@ -1,8 +1,8 @@
 import { expect, it, onTestFinished } from 'vitest'
 import { kubeAccessCommands } from '../../../../roles/kube_plan/functions/access.js'
 import { kubePlanSummary } from '../../../../roles/kube_plan/functions/plan.js'
-import type { Recorded } from '../../../../roles/kube_plan/lib/summary.js'
-import { settingChanges } from '../../../../roles/kubeadm_node/lib/setting-changes.js'
+import { settingChanges } from '../../../../roles/lib/kubeadm/setting-changes.js'
+import type { Recorded } from '../../../../roles/lib/plan/summary.js'
 import { playbookSpelling, useSpelling } from '../../../../runner/advice.js'
 import { spellingOf } from '../../../../runner/app/spelling.js'
 

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
-import { k3sBucketSecretName, k3sBucketSettings } from '../../../../roles/k3s_s3/functions/settings.js'
-import { k3sUploadFailure } from '../../../../roles/k3s_s3/functions/uploads.js'
-import { parseListing } from '../../../../roles/k3s_s3/lib/answers.js'
-import { bucketOf, listingUrl } from '../../../../roles/k3s_s3/lib/bucket.js'
-import { pruningProblems } from '../../../../roles/k3s_s3/lib/pruning.js'
-import { signedUrl } from '../../../../roles/k3s_s3/lib/signature.js'
+import { k3sBucketSecretName, k3sBucketSettings } from '../../../../roles/k3s_cluster/functions/s3.js'
+import { k3sUploadFailure } from '../../../../roles/k3s_cluster/functions/uploads.js'
+import { parseListing } from '../../../../roles/lib/k3s/s3/answers.js'
+import { bucketOf, listingUrl } from '../../../../roles/lib/k3s/s3/bucket.js'
+import { pruningProblems } from '../../../../roles/lib/k3s/s3/pruning.js'
+import { signedUrl } from '../../../../roles/lib/k3s/s3/signature.js'
 
 const keys = { accessKey: 'AKIAIOSFODNN7EXAMPLE', secretKey: 'wJalrXUtnFEMI/K7MDENG/bPxRfiCYEXAMPLEKEY' }
 

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs'
 import { gzipSync } from 'node:zlib'
 import { expect, it } from 'vitest'
-import { bundleFiles } from '../../../../roles/kube_bundle/lib/files.js'
+import { bundleFiles } from '../../../../roles/lib/status/bundle/files.js'
 import { tarOfTexts } from '../../../../runner/modules/files/sync/tar.js'
 import { openBundle } from '../../../support/bundle.js'
 import { temporaryFolder } from '../../../support/playbook.js'

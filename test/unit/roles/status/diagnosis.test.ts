@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest'
-import { explainFailure } from '../../../../roles/k3s_service/lib/failures.js'
-import { diagnose } from '../../../../roles/kube_status/lib/diagnosis/diagnose.js'
-import { diagnosisLines, plainLine } from '../../../../roles/kube_status/lib/diagnosis/text.js'
+import { explainFailure } from '../../../../roles/lib/k3s/service/failures.js'
+import { diagnose } from '../../../../roles/lib/status/diagnosis/diagnose.js'
+import { diagnosisLines, plainLine } from '../../../../roles/lib/status/diagnosis/text.js'
 import {
   backupOption,
   type Case,
   type Patient,
   type Step,
-} from '../../../../roles/kube_status/lib/diagnosis/types.js'
-import type { HostProbe } from '../../../../roles/kube_status/lib/probe.js'
+} from '../../../../roles/lib/status/diagnosis/types.js'
+import type { HostProbe } from '../../../../roles/lib/status/probe.js'
 
 type Fault = Partial<Omit<Patient, 'probe' | 'node'>> & {
   probe?: Partial<HostProbe>

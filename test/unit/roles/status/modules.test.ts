@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
-import { sectionsOf } from '../../../../roles/kube_bundle/lib/collect.js'
+import { sectionsOf } from '../../../../roles/lib/status/bundle/collect.js'
 import type { Secret } from '../../../../runner/secrets/secret.js'
 import { shellNames } from '../../../lab/modules/shells.js'
 import { localController, runModule, shellNamed, shells } from '../../../support/cases.js'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { parseDisks, spaceProblems } from '../../../../roles/kube_cluster/lib/disks.js'
-import { parseProbe } from '../../../../roles/kube_status/lib/probe.js'
+import { parseDisks, spaceProblems } from '../../../../roles/lib/cluster/disks.js'
+import { parseProbe } from '../../../../roles/lib/status/probe.js'
 
 const disks = parseDisks(
   [

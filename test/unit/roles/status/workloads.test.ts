@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
-import { jobFrom } from '../../../../roles/kube_addons/lib/state/jobs.js'
-import { settingLines } from '../../../../roles/kube_plan/lib/own-settings.js'
 import {
   kubeAwaitedClaims,
   kubeAwaitedDirectories,
   kubeLostClaims,
 } from '../../../../roles/kube_status/functions/workloads.js'
-import { podsNotRunning } from '../../../../roles/kube_status/lib/items.js'
+import { jobFrom } from '../../../../roles/lib/objects/state/jobs.js'
+import { settingLines } from '../../../../roles/lib/plan/own-settings.js'
+import { podsNotRunning } from '../../../../roles/lib/status/items.js'
 
 const ready = (status: string) => ({ conditions: [{ type: 'Ready', status }] })
 const node = (name: string, status: string) => ({ kind: 'Node', metadata: { name }, status: ready(status) })

@@ -1,15 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import { beyondSize } from '../../../../roles/kube_remove/lib/pool-sizes.js'
-import { volumeLines } from '../../../../roles/kube_reset/lib/volumes.js'
-import { planScale } from '../../../../roles/kube_scale/lib/scale.js'
-import { meetsAffinity } from '../../../../roles/kube_volumes/lib/affinity.js'
-import {
-  describeVolume,
-  lossCounter,
-  lossProblem,
-  lostVolumes,
-} from '../../../../roles/kube_volumes/lib/loss.js'
-import { type PersistentVolume, type Replica, volumesOf } from '../../../../roles/kube_volumes/lib/volumes.js'
+import { beyondSize } from '../../../../roles/lib/membership/pool-sizes.js'
+import { volumeLines } from '../../../../roles/lib/membership/reset-volumes.js'
+import { planScale } from '../../../../roles/lib/membership/scale.js'
+import { meetsAffinity } from '../../../../roles/lib/volumes/affinity.js'
+import { describeVolume, lossCounter, lossProblem, lostVolumes } from '../../../../roles/lib/volumes/loss.js'
+import { type PersistentVolume, type Replica, volumesOf } from '../../../../roles/lib/volumes/volumes.js'
 
 const hostname = 'kubernetes.io/hostname'
 const zone = 'topology.kubernetes.io/zone'

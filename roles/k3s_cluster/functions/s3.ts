@@ -1,0 +1,59 @@
+import { pure } from 'tsplay'
+import type { Settings, Text } from 'tsplay/roles/lib/cluster/types.js'
+import { bucketOf } from 'tsplay/roles/lib/k3s/s3/bucket.js'
+import { readEnvironment } from 'tsplay/roles/lib/ownership/k3s/service.js'
+
+const prefix = 'etcd-s3-'
+
+const withoutPrefix = (settings: Settings): Settings =>
+  Object.fromEntries(
+    Object.entries(settings).flatMap(([key, value]) =>
+      key.startsWith(prefix) && key !== `${prefix}config-secret` ? [[key.slice(prefix.length), value]] : [],
+    ),
+  )
+
+/** Returns the name of the Secret with the settings of S3, or null. Settings without a bucket have no other source. */
+export const k3sBucketSecretName = pure(
+  (settings: Settings): Text =>
+    settings[`${prefix}bucket`] ? null : String(settings[`${prefix}config-secret`] ?? '') || null,
+)
+
+function inSecret(json: string): Settings {
+  const data: Record<string, string> = JSON.parse(json || '{}').data ?? {}
+  // As a setting, the CA is in base64 too.
+  const decoded = Object.entries(data).map(([key, value]) => [
+    key,
+    key === `${prefix}endpoint-ca` ? value : Buffer.from(value, 'base64').toString(),
+  ])
+  return Object.fromEntries(decoded.filter(([key]) => key !== `${prefix}endpoint-ca-name`))
+}
+
+function inEnvironment(lines: readonly string[]): Settings {
+  const variables = readEnvironment(lines.join('\n'))
+  const either = (name: string) => variables[name] ?? variables[name.toLowerCase()]
+  const keys = {
+    'access-key': variables.AWS_ACCESS_KEY_ID,
+    'secret-key': variables.AWS_SECRET_ACCESS_KEY,
+    'session-token': variables.AWS_SESSION_TOKEN,
+    'http-proxy': either('HTTP_PROXY'),
+    'https-proxy': either('HTTPS_PROXY'),
+    'no-proxy': either('NO_PROXY'),
+  }
+  return Object.fromEntries(Object.entries(keys).filter(([, value]) => value))
+}
+
+/**
+ * Returns the settings of S3, without their prefix. Later sources win.
+ * @param secret the Secret of `etcd-s3-config-secret` as JSON, or nothing
+ */
+export const k3sBucketSettings = pure(
+  (environment: readonly string[], secret: string, server: Settings, given: Settings): Settings => ({
+    ...inEnvironment(environment),
+    ...withoutPrefix(inSecret(secret)),
+    ...withoutPrefix(server),
+    ...given,
+  }),
+)
+
+/** Whether tsplay itself can read the bucket. */
+export const k3sHasBucketKeys = pure((settings: Settings): boolean => bucketOf(settings) !== undefined)

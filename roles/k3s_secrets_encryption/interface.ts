@@ -1,3 +1,0 @@
-export interface Results {
-  k3s_encryption_server: string
-}

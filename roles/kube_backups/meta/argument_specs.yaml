@@ -1,4 +1,0 @@
-argument_specs:
-  main:
-    short_description: Lists the backups on your machine.
-    options: {}

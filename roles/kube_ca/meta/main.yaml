@@ -1,3 +1,0 @@
-tsplay_version: 0.9.0-dev
-dependencies:
-  - kube_distribution

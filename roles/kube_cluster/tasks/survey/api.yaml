@@ -1,0 +1,1 @@
+- include_role: { name: kube_cluster, tasks_from: steps/nodes }

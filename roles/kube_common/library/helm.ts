@@ -1,0 +1,1 @@
+export { helm } from 'tsplay/roles/lib/kubernetes/helm.js'

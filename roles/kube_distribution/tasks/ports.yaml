@@ -1,2 +1,0 @@
-- include_role: { name: k3s_distribution, tasks_from: ports }
-  when: kube_distribution === 'k3s'

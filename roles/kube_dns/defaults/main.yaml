@@ -1,2 +1,0 @@
-cluster_dns_nodes_per_replica: null
-cluster_dns_timeout: <%= 300 * cluster_timeout_factor %>

@@ -1,3 +1,0 @@
-# In check mode, a new cluster has no API.
-- include_tasks: scale.yaml
-  when: inventory_hostname === ansible_play_hosts[0] && kube_api_host !== null

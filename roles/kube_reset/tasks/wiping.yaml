@@ -1,8 +1,0 @@
-# Runs on a host just before it is wiped.
-- import_tasks: identified.yaml
-
-- include_role: { name: kube_volumes, tasks_from: directories }
-
-- name: Show the volumes that the wipe deletes
-  debug: { msg: <%= kube_deleted_volumes %> }
-  when: kube_deleted_volumes !== null

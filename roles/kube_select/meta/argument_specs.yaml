@@ -1,4 +1,0 @@
-argument_specs:
-  main:
-    short_description: Limits the run to the named nodes.
-    options: {}

@@ -1,1 +1,0 @@
-- include_role: { name: kube_distribution, tasks_from: nodes }

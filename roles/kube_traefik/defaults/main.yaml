@@ -1,2 +1,0 @@
-# Internal: the callers set it.
-kube_traefik_applies: true

@@ -1,8 +1,0 @@
-- import_tasks: main.yaml
-  when: "!toBool(vars.discard_volumes ?? false)"
-
-- name: Check that no volume is lost
-  fail: { code: volume-loss, msg: "<%= kube_volume_loss %>. No node was removed" }
-  vars: { kube_volume_loss: "<%= kubeVolumeLoss(kube_volume_list.volumes ?? [], kube_volumes_leaving) %>" }
-  run_once: true
-  when: kube_volume_loss !== null

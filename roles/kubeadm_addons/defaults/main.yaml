@@ -1,6 +1,0 @@
-kubeadm_network_manifest: null
-kubeadm_calico_vxlan_mode: null
-kubeadm_helm: helm
-kubeadm_helm_version: v4.2.0
-kubeadm_helm_sha256: null
-kubeadm_helm_mirror: https://get.helm.sh

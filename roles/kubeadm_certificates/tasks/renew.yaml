@@ -1,5 +1,0 @@
-- import_role: { name: kube_rolling }
-  vars:
-    kube_change: <%= kubeadm_renewal %>
-    kube_apply: { role: kubeadm_certificates, tasks: restart }
-    kube_since: "<%= kubeadm_has_external_ca ? vars.kubeadm_renewed.began : null %>"

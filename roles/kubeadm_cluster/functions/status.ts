@@ -1,0 +1,94 @@
+import { pure } from 'tsplay'
+import type { Results as DistributionResults } from 'tsplay/roles/kube_cluster/interface.js'
+import type { ServerAnswer } from 'tsplay/roles/lib/cluster/cluster-view.js'
+import type { Hosts, HostVars, Settings, TaskResult } from 'tsplay/roles/lib/cluster/types.js'
+import type { HostFacts } from 'tsplay/roles/lib/kubeadm/types.js'
+import type { Variables as KubeadmVariables } from '../interface.js'
+
+/** Returns the status lines of a host, for the distribution's `status` step. */
+export const kubeadmStatusText = pure(
+  (input: { facts: HostFacts & { firewall: Settings }; kubeadm_certificate_files: TaskResult }) => {
+    const { kubeadm, firewall } = input.facts
+    return [
+      ...(kubeadm.role === null ? [] : ['unit kubelet', `state ${kubeadm.service}`]),
+      ...(kubeadm.installed === null ? [] : [`version ${kubeadm.installed}`]),
+      `firewall ${['ufw', 'firewalld', 'nftables'].find((kind) => firewall[kind] === 'active') ?? 'none'}`,
+      input.kubeadm_certificate_files.stdout,
+    ].join('\n')
+  },
+)
+
+/** Returns the etcd membership and the problems of the servers, for the distribution's `members` step. */
+export const kubeadmStatusMembers = pure(
+  (input: {
+    kube_answers: readonly ServerAnswer[]
+    kubeadm_has_etcd: boolean
+    kubeadm_requests?: { stdout_lines?: readonly string[] }
+    kubeadm_policies?: { stdout_lines?: readonly string[] }
+    kubeadm_pod_network?: string
+    kubeadm_servers: Hosts
+    ansible_play_hosts: Hosts
+    hostvars: HostVars<{
+      facts: HostFacts
+      kubeadm_wanted: KubeadmVariables['kubeadm_wanted']
+      kube_cluster_info?: DistributionResults['kube_cluster_info']
+    }>
+  }) => {
+    const { nodes = [], agentless = [] } = input.kube_answers[0] ?? {}
+    const serverProblems = input.kubeadm_servers
+      .filter((host) => input.ansible_play_hosts.includes(host))
+      .flatMap((host) => {
+        const hostVars = input.hostvars[host]!
+        const { state, edited, found } = hostVars.facts.kubeadm
+        return [
+          state.begun && `the step ${state.begun} is unfinished: repeat its playbook`,
+          (state.joined || found) && hostVars.kube_cluster_info?.error,
+          ...(found?.errors ?? []),
+          state.joined &&
+            state.control_plane !== hostVars.kubeadm_wanted.control_plane &&
+            'its control plane lacks settings of the inventory',
+          ...edited.map((file) => `/etc/kubernetes/manifests/${file} was edited`),
+        ].flatMap((problem) => (problem ? `${host}: ${problem}` : []))
+      })
+    const servers = input.kubeadm_has_etcd ? nodes.filter(({ server }) => server) : []
+    return {
+      agentless,
+      warnings: pendingRequests(input.kubeadm_requests?.stdout_lines ?? []),
+      policies: ignoredPolicies(input.kubeadm_policies?.stdout_lines ?? [], input.kubeadm_pod_network),
+      voters: Object.fromEntries(servers.map(({ name, voter }) => [name, voter])),
+      problems: [
+        ...serverProblems,
+        ...input.ansible_play_hosts.flatMap((host) =>
+          (input.hostvars[host]!.facts.kubeadm.conflicts ?? []).map((text) => `${host}: ${text}`),
+        ),
+        ...agentless.map(({ address }) => `the etcd member at ${address} has no node`),
+      ],
+    }
+  },
+)
+
+/** Names the kubelets whose latest request for a serving certificate is pending. Each line has TIME NAME USER CONDITIONS. */
+function pendingRequests(lines: readonly string[]): string[] {
+  const rows = lines.toSorted().map((line) => line.split(' '))
+  const latest = new Map(rows.map(([, name, user = '', condition]) => [user, condition ? null : name]))
+  const pending = [...latest].filter(([user, name]) => name && user.startsWith('system:node:'))
+  if (pending.length === 0) return []
+  return [
+    `the kubelet's certificate request is pending on ${pending.map(([user]) => user.split(':')[2]).join(', ')}, so kubectl logs and exec can fail. ` +
+      `Check it with kubectl describe csr, and run kubectl certificate approve ${pending.map(([, name]) => name).join(' ')}`,
+  ]
+}
+
+/** The images of the components that add NetworkPolicies to another pod network. */
+const enforcers = /kube-network-policies|kube-router|calico[/-]node|cilium|antrea/
+
+/** Names the NetworkPolicies that nothing enforces. Each line has KIND NAMESPACE/NAME IMAGES. */
+function ignoredPolicies(lines: readonly string[], network: string | undefined): string[] {
+  const rows = lines.map((line) => line.split(' '))
+  const names = rows.flatMap(([kind, name]) => (kind === 'NetworkPolicy' ? name! : []))
+  if (names.length === 0 || rows.some(([, , ...images]) => enforcers.test(images.join()))) return []
+  const listed = `${names.slice(0, 3).join(', ')}${names.length > 3 ? ` and ${names.length - 3} more` : ''}`
+  return [
+    `the pod network ${network} enforces no NetworkPolicy, so all traffic passes despite ${listed}: install kube-network-policies with cluster_manifests`,
+  ]
+}

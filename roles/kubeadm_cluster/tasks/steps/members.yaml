@@ -1,0 +1,48 @@
+- include_role: { name: kube_cluster, tasks_from: survey/api }
+  when: kube_cluster_info === null
+
+- name: Read the certificate requests of the kubelets
+  command: { argv: "<%= [...hostvars[kube_answering[0]].kubeadm_kubectl_argv, ...kubeadm_request_query] %>" }
+  vars:
+    kubeadm_request_query:
+      - get
+      - certificatesigningrequests
+      - --field-selector=spec.signerName=kubernetes.io/kubelet-serving
+      - '--output=jsonpath={range .items[*]}{.metadata.creationTimestamp} {.metadata.name} {.spec.username} {.status.conditions[*].type}{"\n"}{end}'
+      - --request-timeout=<%= 10 * cluster_timeout_factor %>s
+  delegate_to: <%= kube_answering[0] ?? inventory_hostname %>
+  run_once: true
+  check_mode: false
+  changed_when: false
+  failed_when: false
+  when: kube_answering.length > 0
+  register: kubeadm_requests
+
+- name: List the NetworkPolicies
+  command: { argv: "<%= [...hostvars[kube_answering[0]].kubeadm_kubectl_argv, ...kubeadm_policy_query] %>" }
+  vars:
+    kubeadm_policy_query:
+      - get
+      - networkpolicies.networking.k8s.io,daemonsets.apps
+      - --all-namespaces
+      - '--output=jsonpath={range .items[*]}{.kind} {.metadata.namespace}/{.metadata.name} {.spec.template.spec.containers[*].image}{"\n"}{end}'
+      - --request-timeout=<%= 10 * cluster_timeout_factor %>s
+  delegate_to: <%= kube_answering[0] ?? inventory_hostname %>
+  run_once: true
+  check_mode: false
+  changed_when: false
+  failed_when: false
+  when: kube_answering.length > 0 && ['flannel', 'bridge'].includes(kubeadm_pod_network)
+  register: kubeadm_policies
+
+- name: Collect the status of the etcd members
+  set_fact:
+    kube_status_members: <%= kubeadmStatusMembers({ kube_answers, kubeadm_has_etcd, kubeadm_requests, kubeadm_policies, kubeadm_pod_network, kubeadm_servers, ansible_play_hosts, hostvars }) %>
+  run_once: true
+
+- name: Look for risks that the cluster has kept
+  set_fact: { kube_status_risks: "<%= kubeadmKeptRisks(kubeadm_servers, hostvars, kubeadm_cluster_config, hostvars[kubeadm_servers[0]].kubeadm_encrypt_secrets ?? null) %>" }
+  run_once: true
+
+- include_role: { name: kubeadm_etcd, tasks_from: status }
+  when: kubeadm_etcd_hosts.length > 0

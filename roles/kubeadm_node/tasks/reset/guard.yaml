@@ -1,0 +1,1 @@
+- include_role: { name: kube_remove, tasks_from: reset }

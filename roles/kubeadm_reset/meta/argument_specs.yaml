@@ -1,4 +1,0 @@
-argument_specs:
-  main:
-    short_description: Removes Kubernetes and its data from a host.
-    options: {}

@@ -1,5 +1,0 @@
-- include_role: { name: kube_ownership, tasks_from: remember-ca }
-
-- name: Stop the kubelet and the control plane
-  kubeadm_step: { src: stop.sh, before: { begun: restore, rebuilding: null }, installation: <%= kubeadm_installation %> }
-  when: facts.kubeadm.state.joined !== undefined
