@@ -1,6 +1,6 @@
 # k3s rejects a host that lacks the password of its node, and etcd a second member with the same name or address.
 - name: Check that the former nodes still do not report
-  kube_silent_nodes: { nodes: <%= k3s_replaced_nodes.map(node => node.name) %>, required: true, kubectl: <%= k3s_kubectl %>, timeout: <%= 10 * cluster_timeout_factor %> }
+  kube_silent_nodes: { nodes: <%= k3s_joining_turn.silent %>, required: true, kubectl: <%= k3s_kubectl %>, timeout: <%= 10 * cluster_timeout_factor %> }
   delegate_to: <%= kube_api_host %>
 
 - name: Delete the former nodes, with their etcd members and passwords

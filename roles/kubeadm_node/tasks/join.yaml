@@ -5,7 +5,7 @@
   block:
     - name: Check that the former nodes still do not report
       kube_silent_nodes:
-        nodes: <%= kubeadm_replaced_nodes.map(node => node.name) %>
+        nodes: <%= kube_planned_turn.silent %>
         required: true
         kubectl: <%= hostvars[kubeadm_api_host].kubeadm_kubectl %>
         timeout: <%= 10 * cluster_timeout_factor %>

@@ -2,6 +2,7 @@ import type { ClusterNode } from '../cluster/cluster-view.js'
 import { cordonLabel } from '../cluster/marks.js'
 import { minorOf } from '../cluster/releases.js'
 import type { Text } from '../cluster/types.js'
+import { isEmptied } from '../state/assessment.js'
 import type { PhaseName } from '../state/phase-names.js'
 import { type Change, changesOf, type Request } from '../state/request.js'
 import type { NodeSpec } from '../state/spec.js'
@@ -31,6 +32,8 @@ export interface Turn {
   readonly change: Change
   /** The former nodes of reinstalled hosts, which leave before this join. */
   readonly replaces?: readonly ClusterNode[]
+  /** Those of them that may run on another machine, and so must still be silent. */
+  readonly silent?: readonly string[]
 }
 
 export interface Batch {
@@ -73,7 +76,8 @@ export function schedule(cluster: Cluster, request: Request): Batch[] {
 }
 
 /** etcd admits no member while another is down, so all former members leave before the first of these joins. */
-function withReplacements({ formerNode, specOf }: Cluster, request: Request, batches: Batch[]): Batch[] {
+function withReplacements(cluster: Cluster, request: Request, batches: Batch[]): Batch[] {
+  const { formerNode, specOf, state } = cluster
   const former = changesOf(request).flatMap((change) => formerNode(change) ?? [])
   if (former.length === 0) return batches
   const first = batches
@@ -82,13 +86,14 @@ function withReplacements({ formerNode, specOf }: Cluster, request: Request, bat
   const complete = (turn: Turn): Turn => {
     const own = formerNode(turn.change)
     const replaces = former.filter((node) => (node.etcd ? turn === first : node === own))
+    const silent = replaces.flatMap((node) => (isEmptied(state, node) ? [] : node.name))
     const note = [
       turn.change.note,
       `reinstalled: replaces its former ${own?.etcd ? 'node and etcd member' : 'node'}`,
     ]
     return {
       ...turn,
-      ...(replaces.length > 0 && { replaces }),
+      ...(replaces.length > 0 && { replaces, silent }),
       ...(own && { change: { ...turn.change, note: note.filter(Boolean).join('; ') } }),
     }
   }

@@ -1,5 +1,6 @@
 import type { ClusterNode } from '../cluster/cluster-view.js'
 import { matchHosts } from '../cluster/host-match.js'
+import { readRecord } from '../cluster/node-record.js'
 import { quorumOf } from '../cluster/quorum.js'
 import type { Text } from '../cluster/types.js'
 import type { NodeSpec, Spec } from './spec.js'
@@ -61,9 +62,25 @@ export interface Assessment {
 export const isEmpty = ({ condition }: Machine): boolean =>
   ['new', 'reinstalled', 'namesake'].includes(condition)
 
+/**
+ * Whether the node's own machine is empty, as after a reset: the host of its record has its machine ID and its address.
+ * Copies of one image may share an ID, which then proves nothing. A new operating system has a new ID.
+ */
+export function isEmptied({ hosts, nodes }: State, node: ClusterNode): boolean {
+  const { host, machine, addresses, record } = node
+  const found = hosts[host ?? '']
+  if (!machine || found?.identity?.machine !== machine || readRecord(record)?.login?.host !== host)
+    return false
+  const isShared =
+    nodes.some((other) => other.name !== node.name && other.machine === machine) ||
+    Object.values(hosts).some((other) => other !== found && other?.identity?.machine === machine)
+  const isEmpty = found.role === null && !found.running && !found.foreign && !found.identity.joined
+  return isEmpty && !isShared && addresses.some((address) => found.addresses?.includes(address))
+}
+
 /** Whether the kubelet of a node may still run. A member without a Node object has only its health. */
-export const isReporting = ({ silenced }: State, node: ClusterNode): boolean =>
-  node.member ? node.ready : !node.silent && !silenced?.includes(node.name)
+export const isReporting = (state: State, node: ClusterNode): boolean =>
+  node.member ? node.ready : !node.silent && !state.silenced?.includes(node.name) && !isEmptied(state, node)
 
 /** Judges a server that has etcd data, but no member. */
 function outsiderCondition({ answers, nodes, hosts }: State, host: string): Condition {

@@ -55,7 +55,8 @@ k3s_next_settings: >-
   <%= k3sNextSettings({ k3s_wanted_config: vars.k3s_config, k3s_registration, k3s_args, k3s_environment_given: k3s_environment, kube_own_facts }) %>
 k3s_needs_change: <%= vars.k3s_due.change.action !== 'none' %>
 # The former nodes of reinstalled hosts. A play without a phase has only the turn of the check.
-k3s_replaced_nodes: <%= (kube_planned_turn ?? kubeTurn(vars.kube_plan, 'check', inventory_hostname))?.replaces ?? [] %>
+k3s_joining_turn: <%= kube_planned_turn ?? kubeTurn(vars.kube_plan, 'check', inventory_hostname) %>
+k3s_replaced_nodes: <%= k3s_joining_turn?.replaces ?? [] %>
 # A node that has started before has a record of the files that it loaded.
 k3s_is_first_start: <%= vars.k3s_state.loaded_digest === null %>
 k3s_restart: <%= vars.k3s_due.start === 'restart' || vars.k3s_state.outdated %>
