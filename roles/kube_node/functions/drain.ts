@@ -31,11 +31,13 @@ export const kubeRemovalDrains = pure(
       if (isDown || version === null) return []
       // A node stays Ready for some time after its kubelet has stopped, but its evicted pods never end.
       const isStopped = host !== null && input.kube_state?.hosts[host]?.running === false
+      // Without a host, that is unknown, as after a restore. A kubelet ends a pod soon after its grace period.
+      const overdueSeconds = isStopped ? 1 : host === null ? 10 : null
       const drain = withTimeout(
         {
           // kubectl's --force, for pods without a controller. It is not --force-drain.
           force: true,
-          ...(isStopped && { skip_wait_for_delete_timeout: 1 }),
+          ...(overdueSeconds && { skip_wait_for_delete_timeout: overdueSeconds }),
           ...(hostVars?.kube_drain ?? input.kube_drain),
         },
         input.cluster_drain_timeout,
