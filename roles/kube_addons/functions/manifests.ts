@@ -8,8 +8,10 @@ import {
   type Problem,
   readdirSync,
   readStoredFile,
+  refusal,
   sha256,
   statSync,
+  withCode,
   wrongSetting,
 } from 'tsplay/kit'
 import { kubeInventoryPath } from 'tsplay/roles/kube_common/functions/paths.js'
@@ -20,6 +22,7 @@ import { inlineOrigin, originOf } from 'tsplay/roles/lib/objects/input/origin.js
 import { knownTags } from 'tsplay/roles/lib/objects/input/scalars.js'
 import { ignoredFields, type Source } from 'tsplay/roles/lib/objects/input/source.js'
 import { isEncrypted } from 'tsplay/roles/lib/objects/secrets/ciphertext.js'
+import { kubeIsInitialized } from './record.js'
 
 /** An item of `cluster_manifests`. */
 export interface ManifestSource {
@@ -168,6 +171,21 @@ export const k3sManifests = pure(
 /** An installed `initial` manifest may have failed to download. */
 const downloads = (fetched: LoopResult<ManifestSource> | undefined) =>
   (fetched?.results ?? []).filter((result) => (Object(result).status ?? 200) === 200)
+
+/** Returns a problem for each manifest that is needed, and could not be downloaded. */
+export const kubeFailedDownloads = pure((fetched: LoopResult<ManifestSource>, record?: string) =>
+  (fetched.results ?? [])
+    .filter((result) => !downloads(fetched).includes(result) && !kubeIsInitialized(result.item, record))
+    .map(({ item }) =>
+      withCode(
+        'objects-failed',
+        refusal(`${originOf(item.url!)} cannot be downloaded, so this run changes no object or chart`, {
+          text: 'Correct the URL in cluster_manifests, or wait until it answers. Then apply the objects',
+          command: 'addons',
+        }),
+      ),
+    ),
+)
 
 /** Returns the content of each manifest that is a local file or a download. */
 export const k3sManifestTexts = ({

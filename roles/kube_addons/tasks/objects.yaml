@@ -20,8 +20,22 @@
   delegate_to: localhost
   become: false
   run_once: true
-  failed_when: k3s_addons_fetched.failed && !kubeIsInitialized(item, k3s_addons_record.stdout)
+  failed_when: k3s_addons_fetched.failed && !kubeIsInitialized(item, k3s_addons_record.stdout) && !kube_defers_failures
   register: k3s_addons_fetched
+
+# The nodes may need a repair, which a dead URL must not hold up.
+- name: Leave the objects to a later run
+  when: kube_failed_downloads.length > 0
+  run_once: true
+  block:
+    - name: Name the failed downloads
+      kube_plan_extras: { warnings: <%= kube_failed_downloads %> }
+
+    - include_role: { name: kube_plan, tasks_from: update }
+
+    - name: Remember the failed downloads
+      set_fact: { kube_addon_failures: <%= kube_failed_downloads %> }
+      when: "!ansible_check_mode"
 
 - name: Check the checksums of the manifests
   assert:
@@ -51,6 +65,7 @@
 
 # A failure after the first write counts as a change here, and as a failure in the next task, which also runs after Ctrl-C.
 - name: Change the objects and charts
+  when: kube_failed_downloads.length === 0
   block:
     - name: Apply the objects and charts
       kube_objects:
@@ -89,7 +104,7 @@
       when: vars.k3s_addons?.error !== undefined
 
 - name: Delete the manifests that left extra_manifests
-  when: k3s_addons.files.length > 0
+  when: [kube_failed_downloads.length === 0, k3s_addons.files.length > 0]
   run_once: true
   block:
     - name: Delete the files
@@ -108,13 +123,14 @@
     warnings: <%= k3s_addons.notes %>
     risks: <%= k3s_addons.risks %>
     inputs: "<%= kube_applies ? k3s_addons.inputs : null %>"
+  when: kube_failed_downloads.length === 0
   run_once: true
 
 - include_role: { name: kube_plan, tasks_from: update }
-  when: k3s_addons.objects.length + k3s_addons.notes.length > 0
+  when: [kube_failed_downloads.length === 0, k3s_addons.objects.length + k3s_addons.notes.length > 0]
 
 - name: Fail for the charts and Jobs that have failed
-  when: "!ansible_check_mode && k3s_addons.failures.length > 0"
+  when: [kube_failed_downloads.length === 0, "!ansible_check_mode && k3s_addons.failures.length > 0"]
   run_once: true
   block:
     - name: Remember the failures

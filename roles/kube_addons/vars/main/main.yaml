@@ -39,3 +39,7 @@ k3s_addons_problems:
   - "<%= kubeAddonProblems({ k3s_addons_invalid_sources, k3s_traefik_values, k3s_disabled: k3s_addons_disabled, lacksController: k3s_addons_lacks_controller }) %>"
   - <%= kubeManifestProblems(k3s_addons_sources, k3s_addons_dir, vars.inventory_dir) %>
   - <%= k3s_addons_chart_files.problems %>
+
+# A run that changes the nodes of an existing cluster finishes them before it fails for a download.
+kube_defers_failures: <%= kubeChangesNodes(vars.kube_plan, vars.kube_departures) && !kubeCreatesCluster(vars.kube_plan) %>
+kube_failed_downloads: <%= kubeFailedDownloads(vars.k3s_addons_fetched, vars.k3s_addons_record.stdout) %>
