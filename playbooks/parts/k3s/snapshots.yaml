@@ -3,7 +3,7 @@
   tsplay_version: 0.9.0-dev
 
 - name: Snapshots
-  hosts: <%= k3s_server_hosts %>
+  hosts: <%= kubeListedHosts(k3s_servers, hostvars) %>
   become: true
   roles: [k3s_cluster]
   tasks:

@@ -3,7 +3,7 @@
   tsplay_version: 0.9.0-dev
 
 - name: Snapshots
-  hosts: <%= kubeadm_servers %>
+  hosts: <%= kubeListedHosts(kubeadm_servers, hostvars) %>
   become: true
   roles: [kubeadm_cluster]
   tasks:

@@ -3,6 +3,8 @@
 
 - import_tasks: snapshots.yaml
 
+- import_role: { name: kube_cluster, tasks_from: skip/unlisted }
+
 - name: Show the snapshots
   debug: { msg: <%= k3s_snapshot_choice.table %> }
   run_once: true

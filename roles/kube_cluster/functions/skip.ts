@@ -11,6 +11,12 @@ export const kubeSilentHosts = pure(
   ): Hosts => hosts.filter((host) => hostvars[host]!.kube_installation?.no_answer),
 )
 
+/** Returns the hosts that a listing reads. If none answers, it must fail on them. */
+export const kubeListedHosts = pure((...[hosts, hostvars]: Parameters<typeof kubeSilentHosts>): Hosts => {
+  const silent = kubeSilentHosts(hosts, hostvars)
+  return silent.length === hosts.length ? hosts : hosts.filter((host) => !silent.includes(host))
+})
+
 /** Returns those of the hosts that the user lets a run skip. */
 export const kubeSkippableHosts = pure(
   (hosts: Hosts, hostvars: HostVars<{ cluster_skip_unreachable?: boolean }>): Hosts =>

@@ -1,5 +1,7 @@
 - import_tasks: find.yaml
 
+- import_role: { name: kube_cluster, tasks_from: skip/unlisted }
+
 - name: Show the backups
   debug: { msg: <%= kubeadm_backups.lines %> }
   run_once: true
