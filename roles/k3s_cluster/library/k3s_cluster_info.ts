@@ -128,7 +128,8 @@ async function silentMembers(
   const urlOf = ({ address }: EtcdMember): string => serverUrl(address, args.port)
   const values = {
     kubectl: kubectlLine(args.kubectl),
-    limit: String(Math.ceil(args.timeout)),
+    // A ping needs neither etcd nor the API server, and each dead member costs the whole limit.
+    limit: String(Math.ceil(args.timeout / 3)),
     urls: members.map(urlOf).join(' '),
   }
   const { stdout } = await host.query(pingScript(values, { timeoutMs: (args.timeout + 30) * 1000 }))

@@ -15,8 +15,11 @@ export function statusRows({ hosts }: ClusterStatus): string[][] {
 function rowOf(host: ClusterStatus['hosts'][number]): string[] {
   const { ready } = host
   const state = ready === null ? null : `${ready ? 'Ready' : 'NotReady'}${host.cordoned ? ',cordoned' : ''}`
-  if (!host.reachable)
-    return [host.name ?? '-', host.host, host.role, state ?? 'unreachable', host.version ?? '-']
+  // A node stays Ready for almost a minute after its host has gone down.
+  if (!host.reachable) {
+    const known = ready && host.no_answer ? null : state
+    return [host.name ?? '-', host.host, host.role, known ?? 'unreachable', host.version ?? '-']
+  }
   if (host.service === null && ready === null) return ['-', host.host, host.role, 'not installed', '-']
   return [host.name ?? '-', host.host, host.role, state ?? '-', host.version ?? host.installed ?? '-']
 }
@@ -113,8 +116,9 @@ export function statusLines(
       ...end,
     ]
   const data = options.database ? 'an external database' : 'SQLite'
+  const silent = hosts.filter((host) => !host.reachable && host.no_answer && host.ready).length
   const summary = [
-    `nodes: ${nodes.ready} of ${nodes.total} are Ready`,
+    `nodes: ${nodes.ready - silent} of ${nodes.total} are Ready${silent > 0 ? `, ${silent} unknown` : ''}`,
     etcd === null
       ? `etcd: ${options.etcd ? 'no members found' : `none, the data is in ${data}`}`
       : `etcd: ${etcd.voting} of ${etcd.members} members vote (quorum: ${etcd.quorum})`,
