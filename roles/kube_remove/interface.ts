@@ -10,6 +10,8 @@ import type { kubeScalePlanModule } from './library/kube_scale_plan.js'
 import type { kubeSpareHostsModule } from './library/kube_spare_hosts.js'
 
 export interface Params {
+  /** The server that reads the record of unfinished removals. */
+  kube_leaving_reader: string
   kube_remove_before_joins?: boolean
   kube_remove_hosts?: readonly InventoryHost[]
   kube_remove_successors?: readonly string[]
@@ -27,6 +29,7 @@ export interface Results {
   kube_removed_nodes: readonly RemovedNode[]
   /** Tells whether a host that leaves is reachable. */
   kube_leaving_facts: TaskResult
+  kube_leaving_record: TaskResult
   kube_pools: ResultOf<typeof kubeSpareHostsModule>
 
   kube_departures: Omit<Departures, 'problems'>

@@ -155,6 +155,7 @@ export const problemCodes: Catalogue = {
     'Set `token`, or add `--save-token`.',
   ],
   'unenforced-list': ['A list of sources does not restrict its ports.', 'Run `apply`.'],
+  'unfinished-removal': ['A run has deleted a node, but not uninstalled its host.', 'Run `apply --prune`.'],
   'unfit-host': ['A host does not meet a requirement.', 'Correct the host, or use another.'],
   unhealthy: ['`status` has found problems.', 'Read its findings.'],
   'unidentified-host': [

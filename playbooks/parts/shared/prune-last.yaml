@@ -44,3 +44,10 @@
 
 - import_playbook: removal.yaml
   when: "!groups.kube_keeps"
+
+- name: Finish the removals
+  hosts: "<%= groups.kube_keeps ? [] : kube_removers %>"
+  become: true
+  gather_facts: false
+  tasks:
+    - import_role: { name: kube_remove, tasks_from: prune/finish }

@@ -1,5 +1,5 @@
 import { defineControl, ModuleFailure, z } from 'tsplay'
-import { problemText, reason } from 'tsplay/kit'
+import { problemText, reason, text } from 'tsplay/kit'
 
 export const kubeRefuse = defineControl({
   name: 'kube_refuse',
@@ -8,10 +8,14 @@ export const kubeRefuse = defineControl({
     description: 'For rules that apply before or after the plan is made.',
     examples: ['- kube_refuse: { problems: "<%= kubeOldDataProblems(kube_state, kube_servers) %>" }'],
   },
-  args: z.strictObject({ problems: z.array(reason).describe('What the rule has returned.') }),
+  args: z.strictObject({
+    problems: z.array(reason).describe('What the rule has returned.'),
+    outcome: text.optional().describe('The last sentence of the message.'),
+  }),
   readOnly: true,
-  run({ problems }) {
-    if (problems.length > 0) throw new ModuleFailure(problems, { problems: problems.map(problemText) })
-    return {}
+  run({ problems, outcome }) {
+    if (problems.length === 0) return {}
+    const failure = new ModuleFailure(problems, { problems: problems.map(problemText) })
+    throw outcome === undefined ? failure : failure.concluding(outcome)
   },
 })

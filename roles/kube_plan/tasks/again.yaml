@@ -1,10 +1,3 @@
-- name: Wait until the former nodes stop reporting
-  kube_silent_nodes: { nodes: <%= kube_plan.awaited %>, kubectl: <%= kube_kubectl %>, timeout: <%= vars.cluster_not_ready_timeout ?? 90 * cluster_timeout_factor %> }
-  delegate_to: <%= kube_api_host %>
-  run_once: true
-  when: kube_plan.needs.includes('silenced')
-  register: kube_silence
-
 - include_role: { name: kube_cluster, tasks_from: volumes }
   vars: { kube_volumes_host: <%= kube_api_host %> }
   when: kube_plan.needs.includes('volumes')
@@ -26,8 +19,10 @@
   register: kube_metric_list
 
 - name: Plan the changes, with volumes and pods
-  kube_plan: "<%= { ...kube_plan_arguments, volumes: vars.kube_volume_list?.volumes, pods: kube_pod_list.pods, metrics: kube_metrics, silenced: kube_silence.silent } %>"
-  vars: { kube_metrics: "<%= (kube_metric_list.results ?? []).map(each => ({ host: each.item, text: each.stdout })) %>" }
+  kube_plan: <%= kube_full_arguments %>
   run_once: true
   any_errors_fatal: true
   register: kube_plan
+
+- include_tasks: silence.yaml
+  when: kube_plan.needs.includes('silenced')

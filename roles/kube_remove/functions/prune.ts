@@ -3,13 +3,23 @@ import { commandText } from 'tsplay/kit'
 import type { InventoryHost } from 'tsplay/roles/lib/cluster/host-match.js'
 import type { Hosts } from 'tsplay/roles/lib/cluster/types.js'
 import type { Departed } from 'tsplay/roles/lib/membership/departures.js'
+import { leavingRecord } from 'tsplay/roles/lib/membership/unfinished.js'
 import type { Assessment } from 'tsplay/roles/lib/state/assessment.js'
 import type { Results } from '../interface.js'
 
 /** Returns the nodes that leave before any other change. */
 export const kubeDeadNodes = pure(({ departed }: Results['kube_departures']): string[] =>
-  departed.filter(({ ready }) => !ready).map(({ name }) => name),
+  departed.filter(({ ready, deleted }) => !ready && !deleted).map(({ name }) => name),
 )
+
+/** Returns the nodes that leave first, once the blocking ones have stopped reporting. */
+export const kubeFirstLeaving = pure((departures: Results['kube_departures'], blocking: Hosts): string[] => [
+  ...kubeDeadNodes(departures),
+  ...departures.departed.map(({ name }) => name).filter((name) => blocking.includes(name)),
+])
+
+/** Returns the ConfigMap that names the departed nodes until their hosts are uninstalled. */
+export const kubeLeavingRecord = pure(({ departed }: Results['kube_departures']) => leavingRecord(departed))
 
 /** Returns the Ready nodes without a host whose etcd member does not vote, or whose name a new host has. */
 export const kubeBlockingNodes = pure(({ unlisted, machines }: Assessment): string[] =>

@@ -30,6 +30,7 @@ export const kubeDepartures = defineControl({
     cluster: text.describe('`cluster_context`'),
     prune: bool.default(false).describe('Remove the nodes that left the inventory.'),
     limit: z.array(text).nullable().default(null).describe('The hosts of `--limit`.'),
+    leaving: z.string().default('').describe('The ConfigMap `tsplay-leaving`, as JSON.'),
   }),
   readOnly: true,
   run({ answers, groups, sizes, volumes, ...request }) {

@@ -60,6 +60,10 @@
   vars: { kube_volumes_host: <%= kube_status_answered %>, kube_awaited_claims: <%= kube_status_waits %> }
   when: kube_status_waits.length > 0
 
+- include_role: { name: kube_remove, tasks_from: read-leaving }
+  vars: { kube_leaving_reader: <%= kube_status_answered %> }
+  when: kube_status_answered !== null && !kube_status_is_partial
+
 - name: Compare the cluster with the inventory
   kube_status:
     cluster: <%= cluster_context %>
@@ -75,6 +79,7 @@
       unenforced-list: <%= kubeUnenforcedLists(ansible_play_hosts, hostvars) %>
       lost-volume: <%= kubeLostClaims(ansible_play_hosts, hostvars, kube_status_waits, vars.kube_awaited_volumes) %>
       api: "<%= kube_status_is_partial ? ['the members of the cluster could not be read: check the status again'] : [] %>"
+      unfinished-removal: <%= kubeUnfinishedRemovals(vars.kube_leaving_record?.stdout ?? '', kube_known_nodes, kube_inventory_hosts) %>
       chart: <%= kube_status_chart_problems %>
       scheduled-backup: <%= kube_status_schedules.problems %>
     backup_age: <%= kube_status_schedules.age %>

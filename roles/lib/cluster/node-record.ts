@@ -6,7 +6,7 @@ export const recordAnnotation = 'tsplay.dev/record'
 /** A kubelet can write this annotation, so values that reach an SSH command are restricted. */
 const word = z.string().regex(/^\w[\w.:%@+-]*$/)
 
-const login = z.object({
+export const login = z.object({
   host: word,
   address: word,
   port: z.number().int().nullable(),

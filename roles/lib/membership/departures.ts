@@ -3,6 +3,7 @@ import type { ClusterNode } from '../cluster/cluster-view.js'
 import type { InventoryHost } from '../cluster/host-match.js'
 import { type Login, readRecord } from '../cluster/node-record.js'
 import { doubtfulHosts, doubtText } from '../state/skip/doubt.js'
+import { unfinishedRemovals } from './unfinished.js'
 
 export interface DepartureRequest {
   readonly nodes: readonly ClusterNode[]
@@ -14,11 +15,15 @@ export interface DepartureRequest {
   readonly limit: readonly string[] | null
   /** The hosts beyond the size of their pool. */
   readonly surplus: readonly string[]
+  /** The ConfigMap of an earlier removal, as JSON. */
+  readonly leaving?: string
 }
 
 /** A node whose line was deleted. */
 export interface Departed extends Pick<ClusterNode, 'name' | 'server' | 'ready' | 'machine'> {
   readonly login: Login | null
+  /** Set if an earlier run has deleted the Node, and has not finished. */
+  readonly deleted?: true
 }
 
 export interface Departures {
@@ -88,14 +93,18 @@ export function planDepartures(request: DepartureRequest): Departures {
       ? [`${doubt(leaving)}: make it reachable, or run without --prune`]
       : []),
   ]
+  const unfinished = prune && limit === null ? unfinishedRemovals(request.leaving ?? '', nodes, hosts) : []
   return {
-    departed: leaving.map(({ name, server, ready, machine = null, record }) => ({
-      name,
-      server,
-      ready,
-      machine,
-      login: readRecord(record)!.login,
-    })),
+    departed: [
+      ...leaving.map(({ name, server, ready, machine = null, record }) => ({
+        name,
+        server,
+        ready,
+        machine,
+        login: readRecord(record)!.login,
+      })),
+      ...unfinished.map((node): Departed => ({ ...node, ready: false, deleted: true })),
+    ],
     surplus: surplus.filter((host) => !outside.includes(host)).reverse(),
     unlisted: unlisted
       .filter((node) => node.ready || !leaving.includes(node))

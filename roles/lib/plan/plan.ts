@@ -123,12 +123,14 @@ export function planOf(spec: Spec, state: State, request: Request): Plan {
   ]
   const cautions = new Map(warnings.map((warning) => [problemText(warning), warning]))
   const awaited = awaitedNodes(cluster, request)
-  const needs = [
-    ...(awaited.length > 0 ? (['silenced'] as const) : []),
+  const unread = [
     ...(state.volumes === undefined && needsVolumes(cluster, request) ? (['volumes'] as const) : []),
     ...(state.pods === undefined && drained.length > 0 ? (['pods'] as const) : []),
     ...(state.metrics === undefined && nextMinor(cluster, request) ? (['metrics'] as const) : []),
   ]
+  // The wait takes up to a minute, so every refusal that does not depend on it comes first.
+  const waits = awaited.length > 0 && unread.length + problems.length === 0
+  const needs = waits ? (['silenced'] as const) : unread
   return {
     batches,
     reasons: [...distinct.values()],

@@ -7,3 +7,7 @@ kube_plan_arguments:
   discard_volumes: <%= vars.discard_volumes ?? false %>
   force_drain: <%= vars.cluster_force_drain ?? false %>
   approved: <%= vars.tsplay_approved ?? omit %>
+
+# The same, with what again.yaml has read.
+kube_full_arguments: "<%= { ...kube_plan_arguments, volumes: vars.kube_volume_list?.volumes, pods: kube_pod_list.pods, metrics: kube_metrics } %>"
+kube_metrics: "<%= (kube_metric_list.results ?? []).map(each => ({ host: each.item, text: each.stdout })) %>"

@@ -6,4 +6,7 @@
 
 - import_role: { name: kube_plan, tasks_from: keep }
 
+- import_tasks: record.yaml
+  vars: { kube_leaving_state: present }
+
 - import_role: { name: kube_remove, tasks_from: group-hosts }

@@ -11,4 +11,7 @@
     kube_remove_hosts: <%= kube_last_removal.hosts %>
     kube_remove_before_joins: <%= ansible_check_mode %>
 
+- import_tasks: record.yaml
+  vars: { kube_leaving_state: present }
+
 - import_role: { name: kube_remove, tasks_from: group-hosts }

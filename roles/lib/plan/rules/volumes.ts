@@ -1,8 +1,10 @@
-import { optionText, type Problem, type Reason, refusal } from 'tsplay/kit'
+import { optionText, type Problem, type Reason, refusal, withDefaultCode } from 'tsplay/kit'
 import { type Change, changesOf, type Request } from '../../state/request.js'
+import type { Spec } from '../../state/spec.js'
+import type { State } from '../../state/state.js'
 import { describeVolume, lossRefusal, lostVolumes } from '../../volumes/loss.js'
 import type { Volume } from '../../volumes/volumes.js'
-import type { Cluster } from '../cluster.js'
+import { type Cluster, clusterOf } from '../cluster.js'
 
 /** Returns the nodes whose data goes away. A host whose Node was deleted has its volumes until it is wiped. A reset names them itself. */
 function emptiedNodes({ state }: Cluster, request: Request): string[] {
@@ -39,6 +41,16 @@ export function volumeLosses(cluster: Cluster, request: Request): { lost: Volume
     lost: losses.flatMap(({ lost }) => lost),
     problems: request.discardVolumes ? [] : losses.map(({ cause, lost }) => lossRefusal(lost, cause)),
   }
+}
+
+/** Refuses the losses of a repair that removes these nodes and joins the reinstalled hosts. No wait for a node changes them. */
+export function repairLosses(spec: Spec, state: State, leaving: readonly string[]): Reason[] {
+  const changes = [
+    ...leaving.map((node): Change => ({ host: node, node, action: 'leave' })),
+    ...spec.nodes.flatMap(({ host, spare }): Change[] => (spare ? [] : [{ host, action: 'join' }])),
+  ]
+  const request: Request = { phases: [{ name: 'leave', changes }], beforeJoins: true }
+  return withDefaultCode('volume-loss', volumeLosses(clusterOf(spec, state), request).problems)
 }
 
 /** Returns the risk for Longhorn's sharded volumes, whose nodes are unknown. */
