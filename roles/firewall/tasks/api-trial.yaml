@@ -1,6 +1,7 @@
 # Nodes may reach the API from addresses that tsplay does not know, such as those of a load balancer. No file has the rules yet,
 # so a reboot drops them, and the run after an interruption tries them again.
 - name: Restrict the API on trial
+  vars: { tsplay_changes: [restrict the sources of the API] }
   command: { argv: [/usr/sbin/nft, -f, '-'], stdin: <%= firewall_table.table %> }
 
 - name: Wait for the heartbeats of the nodes

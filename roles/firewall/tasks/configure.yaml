@@ -13,6 +13,7 @@
   when: firewall_access.stdout_lines.includes('trial') && !ansible_check_mode
   block:
     - name: Turn the unconfirmed firewall off
+      vars: { tsplay_changes: [disable the unconfirmed firewall] }
       script: trial.sh undo
 
     - name: Refresh the firewall facts
@@ -25,6 +26,7 @@
 
 # Debian starts it on installation, when only port 22 is open.
 - name: Keep firewalld from starting
+  vars: { tsplay_changes: [mask firewalld during its installation] }
   command: systemctl mask firewalld
   when: firewall_to_enable === 'firewalld' && facts.firewall.firewalld === 'absent'
 

@@ -1,5 +1,5 @@
 - name: Start the firewall on trial
-  vars: { tsplay_topic: notable }
+  vars: { tsplay_topic: notable, tsplay_changes: [enable the firewall] }
   script: trial.sh start <%= [firewall_to_enable, firewall_confirm_timeout, firewall_ssh_file, ...firewall_ssh.needed].map(word => quote(`${word}`)).join(' ') %>
   environment: { PROGRAMS: <%= firewall_programs %> }
 
@@ -13,6 +13,7 @@
       wait_for_connection: { timeout: <%= Number(firewall_confirm_timeout) + 90 * cluster_timeout_factor %>, connect_timeout: <%= 5 * cluster_timeout_factor %> }
 
     - name: Keep the firewall enabled
+      vars: { tsplay_changes: [enable the firewall] }
       script: trial.sh confirm
       register: firewall_trial
 

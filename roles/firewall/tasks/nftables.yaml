@@ -42,6 +42,7 @@
   register: firewall_blocked
 
 - name: Allow cluster traffic in other tables
+  vars: { tsplay_changes: [allow cluster traffic in the other tables of nftables] }
   script: nftables.sh set <%= firewall_open_arguments %>
   when: firewall_blocked.stdout.trim() !== ''
   register: firewall_opened

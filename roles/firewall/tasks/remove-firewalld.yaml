@@ -4,5 +4,6 @@
   register: firewall_deleted
 
 - name: Reload firewalld
+  vars: { tsplay_changes: [reload firewalld] }
   command: firewall-cmd --reload
   when: firewall_deleted.changed && facts.firewall.firewalld === 'active'

@@ -5,6 +5,7 @@
   register: firewall_files
 
 - name: Remove the rules from other tables
+  vars: { tsplay_changes: ["remove tsplay's rules from the other tables of nftables"] }
   script: nftables.sh remove <%= firewall_open_arguments %>
   when: firewall_files.results[0].stat.exists
 
@@ -18,6 +19,7 @@
   when: firewall_drop_in.changed
 
 - name: Remove the table of this role
+  vars: { tsplay_changes: ["remove tsplay's table of nftables"] }
   shell: |
     printf 'table inet %s\ndelete table inet %s\n' <%= quote(firewall_nft_table) %> <%= quote(firewall_nft_table) %> | nft -f - && rm -f <%= quote(firewall_nft_file) %>
   when: firewall_files.results[1].stat.exists

@@ -3,6 +3,7 @@
   register: firewall_table_found
 
 - name: Stop restricting sources
+  vars: { tsplay_changes: [remove the restrictions of sources] }
   shell: |
     set -e
     systemctl disable --now tsplay-web

@@ -17,6 +17,7 @@
   register: firewall_plan
 
 - name: Delete the ufw rules
+  vars: { tsplay_changes: ["delete tsplay's rules of ufw"] }
   script: ufw.sh <%= [firewall_comment, ...firewall_plan.ufw].map(quote).join(' ') %>
   when: firewall_plan.ufw.length > 0
 

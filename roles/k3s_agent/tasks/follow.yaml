@@ -18,6 +18,7 @@
   when: k3s_agent_token_changes && vars.k3s_restart_marker !== undefined
 
 - name: Replace the token of the agent
+  vars: { tsplay_changes: [replace the token] }
   script:
     cmd: <%= quote(role_path + '/../k3s_credentials/files/replace.sh') %> write <%= k3s_unit %> <%= quote(systemd_dir) %> <%= quote(k3s_data_dir) %>
     stdin: "<%= item + '\\n' + k3s_agent_token %>"

@@ -9,6 +9,7 @@
       file: { path: <%= k3s_timer_scripts %>, state: directory, mode: '0700' }
 
     - name: Copy the backup scripts
+      vars: { tsplay_changes: ["update tsplay's own scripts in <%= k3s_timer_scripts %>"] }
       copy: { src: <%= item %>, dest: '<%= k3s_timer_scripts %>/<%= item %>', mode: '0600' }
       loop: [copy-sqlite.sh, scheduled.sh]
 

@@ -6,6 +6,7 @@
       service: { name: <%= k3s_unit %>, state: stopped, timeout: <%= k3s_stop_timeout %> }
 
     - name: Rotate the certificates
+      vars: { tsplay_changes: [renew the certificates] }
       k3s_command: { argv: [certificate, rotate], installation: <%= k3s_installation %> }
       timeout: <%= 120 * cluster_timeout_factor %>
   always:

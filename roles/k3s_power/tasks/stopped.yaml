@@ -12,7 +12,7 @@
   register: k3s_containers
 
 - name: Stop the containers
-  vars: { tsplay_topic: notable }
+  vars: { tsplay_topic: notable, tsplay_changes: [stop the containers] }
   script: containers.sh end <%= quote(k3s_data_dir) %>
   environment: { TIMEOUT_FACTOR: <%= cluster_timeout_factor %> }
   when: kill && k3s_containers.stdout !== ''

@@ -35,6 +35,7 @@
   systemd: { daemon_reload: true }
 
 - name: Enable lingering for the user
+  vars: { tsplay_changes: [enable lingering for the user of k3s] }
   command:
     argv: [loginctl, enable-linger, <%= k3s_rootless_user %>]
     creates: /var/lib/systemd/linger/<%= k3s_rootless_user %>

@@ -3,6 +3,7 @@
 
 # Before node.sh, which runs it. The node.sh of an earlier version runs the host.sh that it came with.
 - name: Write the script that removes k3s
+  vars: { tsplay_changes: ["update tsplay's own scripts in <%= k3s_scripts_dir %>"] }
   assemble:
     src: <%= role_path %>/../k3s_reset/files/reset
     remote_src: false
@@ -14,6 +15,7 @@
   diff: false
 
 - name: Copy the scripts that stop k3s
+  vars: { tsplay_changes: ["update tsplay's own scripts in <%= k3s_scripts_dir %>"] }
   copy: { src: <%= role_path %>/../<%= item %>, dest: <%= k3s_scripts_dir %>/<%= basename(item) %>, mode: '0755', owner: root, group: root }
   loop: [k3s_service/files/node.sh, k3s_power/files/containers.sh, k3s_cluster/files/pods.sh]
   diff: false

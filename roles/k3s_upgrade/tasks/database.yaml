@@ -7,6 +7,7 @@
   file: { path: <%= k3s_upgrade_backup_dir %>, state: directory, mode: '0700' }
 
 - name: Copy the database
+  vars: { tsplay_changes: [save a copy of SQLite] }
   shell: |
     set -e
     [ -d "$db" ] || exit 0

@@ -16,6 +16,7 @@
       delegate_to: <%= k3s_snapshot_host %>
       block:
         - name: Take a snapshot before the upgrade
+          vars: { tsplay_changes: [save a snapshot of etcd] }
           k3s_command: { argv: [etcd-snapshot, save, --name, <%= k3s_snapshot_name %>], installation: "<%= hostvars[k3s_snapshot_host].k3s_installation %>" }
           when: k3s_has_etcd
 

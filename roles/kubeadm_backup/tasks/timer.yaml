@@ -20,6 +20,7 @@
   file: { path: /etc/kubernetes/tsplay/backup, state: directory, mode: '0700' }
 
 - name: Copy the backup scripts
+  vars: { tsplay_changes: ["update tsplay's own scripts in /etc/kubernetes/tsplay/backup"] }
   copy: { src: <%= item %>, dest: '/etc/kubernetes/tsplay/backup/<%= item %>', mode: '0600' }
   loop: [save.sh, scheduled.sh]
 

@@ -6,6 +6,7 @@
   when: ansible_check_mode
 
 - name: Back up the node configuration and adopt the node
+  vars: { tsplay_changes: [save the configuration of the node] }
   kubeadm_step:
     src: adopt.sh
     argv: ["<%= kubeadmAdoptedConfig({ kubeadm_settings, kubeadm_state }) %>"]

@@ -23,6 +23,7 @@
   register: kubeadm_plugins
 
 - name: Link the CNI plugins of the system
+  vars: { tsplay_changes: [link the CNI plugins of the system] }
   script: link-plugins.sh
   when: "!kubeadm_plugins.stat.exists && !kubeadm_state.adopted"
 

@@ -7,6 +7,7 @@
     kube_since: <%= kubeadm_restarted.began %>
 
 - name: Record the settings of the kubelet, and delete other releases
+  vars: { tsplay_changes: [remove other releases of Kubernetes] }
   kubeadm_step:
     src: prune.sh
     argv: [<%= kubeadm_release %>]

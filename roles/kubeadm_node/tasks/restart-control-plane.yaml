@@ -1,4 +1,5 @@
 - name: Upgrade the control plane
+  vars: { tsplay_changes: [replace the static pods of the control plane] }
   kubeadm_step:
     src: upgrade.sh
     argv: "<%= kubeadm_plan.applies === inventory_hostname ? ['apply', kubeadm_release, '--yes'] : ['node'] %>"
@@ -23,6 +24,7 @@
         after: <%= kubeadmParts(kubeadm_wanted, 'etcd mounted') %>
         installation: <%= kubeadm_installation %>
       vars:
+        tsplay_changes: [change the static pods of the control plane]
         kubeadm_changed_parts: <%= ['etcd', 'mounted'].filter(part => kubeadm_state[part] !== kubeadm_wanted[part]) %>
 
     - import_tasks: probes.yaml

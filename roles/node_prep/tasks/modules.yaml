@@ -3,6 +3,7 @@
   when: node_prep_installs_modules && node_prep_found.needs_other_kernel
 
 - name: Load kernel modules
+  vars: { tsplay_changes: [load kernel modules] }
   command: { argv: [modprobe, -a, "<%= item %>"] }
   loop: <%= node_prep_found.to_load %>
 

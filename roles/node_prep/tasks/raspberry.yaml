@@ -6,11 +6,13 @@
   register: node_prep_boot_probe
 
 - name: Enable memory accounting on the kernel command line
+  vars: { tsplay_changes: [enable memory accounting on the kernel command line] }
   script: boot.sh set <%= node_prep_boot_arguments %>
   when: node_prep_boot_probe.stdout.trim().endsWith(' changes')
   register: node_prep_boot
 
 - name: Record the change to the kernel command line
+  vars: { tsplay_changes: [save the change to the kernel command line] }
   script: remember.sh <%= quote(kube_paths.host_record) %> <%= quote('boot ' + node_prep_boot_probe.stdout.trim().replace(/ changes$/, '')) %>
   when: node_prep_boot_probe.stdout.trim().endsWith(' changes')
 

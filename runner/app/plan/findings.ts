@@ -32,16 +32,24 @@ function lineOf(phrase: Phrase): Line[] {
     : [{ action, loss, text: phraseTexts([phrase]).join(', ') }]
 }
 
-/** Returns a line for each phrase. A change that nobody has described gets the name of its task. */
-function linesOf(task: TaskInfo, { phrases, label, isUnknown }: PredictedChange): Line[] {
-  if (task.shipped && task.includes !== undefined)
-    return [{ action: 'unknown', text: 'further changes, which depend on an earlier one' }]
-  const name = task.shipped ? task.name : taskTitle(task)
+/** Returns a line for each phrase. The names of shipped tasks mean nothing to the user, so a plan never has one. */
+function shippedLines({ module }: TaskInfo, { phrases, label, isUnknown }: PredictedChange): Line[] {
+  const subject = label ? ` (${label.replaceAll('\n', ', ')})` : ''
+  if (isUnknown)
+    return [{ action: 'unknown', text: `further changes${subject}, which depend on an earlier one` }]
+  const described = phrases.flatMap(lineOf)
+  if (described.length > 0) return described
+  return [{ action: 'change', text: `${phraseTexts(phrases).join(', ') || `run ${module}`}${subject}` }]
+}
+
+/** A change of the user's that nobody has described gets the name of its task. */
+function linesOf(task: TaskInfo, change: PredictedChange): Line[] {
+  if (task.shipped) return shippedLines(task, task.includes === undefined ? change : unknownInclude)
+  const { phrases, label, isUnknown } = change
+  const name = taskTitle(task)
   const described = isUnknown ? [] : phrases.flatMap(lineOf)
-  if (described.length > 0)
-    return task.shipped ? described : described.map((line) => ({ ...line, text: `${line.text} (${name})` }))
-  const subjects = label?.split('\n') ?? [task.shipped ? '' : phraseTexts(phrases).join(', ')]
-  return subjects.map((subject) => ({
+  if (described.length > 0) return described.map((line) => ({ ...line, text: `${line.text} (${name})` }))
+  return (label?.split('\n') ?? [phraseTexts(phrases).join(', ')]).map((subject) => ({
     action: isUnknown ? 'unknown' : 'change',
     text: subject ? `${name}: ${subject}` : name,
   }))

@@ -40,7 +40,9 @@ async function reachGoal({
 describe('on new hosts', () => {
   it('other names of the tasks change nothing in the plan of a new cluster', async () => {
     set({ firewall_enable: true, node_prep_packages: ['tree'] })
-    expect(await expectSamePlan('plan')).toMatch(/\+ install tree\n.*~ \w+ node x\d+x\n.*-v lists \d+ more/s)
+    expect(await expectSamePlan('plan')).toMatch(
+      /\+ install tree\n.*~ enable the firewall\n.*-v lists \d+ more/s,
+    )
   })
 
   it.each(onNewHosts)('the printed remedy resolves $title', reachGoal)

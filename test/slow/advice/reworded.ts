@@ -25,7 +25,7 @@ function rewordedFiles(): Files {
   return { ...files, read: (path) => (hasTasks(path) ? readReworded(path) : files.read(path)) }
 }
 
-/** Expects the same plan with other names of all tasks. Only a change that nobody has described shows its task's name. */
+/** Expects the same plan with other names of all tasks. */
 export async function expectSamePlan(typed: string): Promise<string> {
   const planOf = async (files?: Files): Promise<string> => {
     const { code, text } = await tsplay(typed, files)
@@ -34,8 +34,7 @@ export async function expectSamePlan(typed: string): Promise<string> {
   }
   const [original, reworded] = [await planOf(), await planOf(rewordedFiles())]
   expect(names.length).toBeGreaterThan(200)
-  const restored = reworded.replace(/\w+ node x(\d+)x/g, (_name, number) => names[Number(number)]!)
   // Hosts answer in any order.
-  expect(restored.split('\n').sort()).toEqual(original.split('\n').sort())
+  expect(reworded.split('\n').sort()).toEqual(original.split('\n').sort())
   return reworded
 }

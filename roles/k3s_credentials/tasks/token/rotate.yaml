@@ -53,7 +53,7 @@
 
 # The old token is passed in the environment. k3s accepts a chosen new token only as an argument, so it is briefly visible in ps.
 - name: Change the token
-  vars: { tsplay_topic: notable }
+  vars: { tsplay_topic: notable, tsplay_changes: [change the token of the cluster] }
   k3s_command: { argv: <%= k3s_token_command %>, installation: <%= k3s_installation %> }
   environment: { K3S_TOKEN: <%= k3s_token_initial.text.trim() %> }
   timeout: <%= 120 * cluster_timeout_factor %>

@@ -19,6 +19,7 @@
   when: k3s_token_locations.stdout !== ''
 
 - name: Replace the token
+  vars: { tsplay_changes: [replace the token] }
   script:
     cmd: replace.sh write <%= k3s_unit %> <%= quote(systemd_dir) %> <%= quote(k3s_data_dir) %>
     stdin: "<%= k3s_token_old + '\\n' + k3s_token_new %>"

@@ -19,6 +19,7 @@
   when: "!ansible_check_mode && (!kube_dns_plan.stages.includes('settled') || kube_dns_plan.surplus.length > 0)"
 
 - name: Set the number of replicas of CoreDNS
+  vars: { tsplay_changes: [change the number of replicas of CoreDNS] }
   command: { argv: "<%= [...kube_dns_kubectl, 'scale', 'deployment/coredns', `--replicas=${item}`] %>" }
   loop: <%= [kube_dns_plan.replicas] %>
   delegate_to: <%= kube_api_host %>
@@ -29,6 +30,7 @@
   when: "!ansible_check_mode && !kube_dns_plan.stages.includes('settled')"
 
 - name: Move replicas of CoreDNS to the nodes without one
+  vars: { tsplay_changes: [move replicas of CoreDNS] }
   command: { argv: "<%= [...kube_dns_kubectl, 'delete', 'pod', '--wait=false', '--ignore-not-found', ...kube_dns_plan.surplus] %>" }
   delegate_to: <%= kube_api_host %>
   when: kube_dns_plan.surplus.length > 0

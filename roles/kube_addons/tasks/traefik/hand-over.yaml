@@ -20,4 +20,5 @@
       file: { path: <%= kube_traefik_file %>, state: absent }
 
     - name: Delete its Addon
+      vars: { tsplay_changes: [delete the Addon of the values of Traefik] }
       command: { argv: "<%= [...kube_kubectl_argv, 'delete', ...kube_traefik_addon] %>" }

@@ -1,5 +1,6 @@
 # The plan would list the change of a delegated task under the server.
 - name: Mark the node as caught up
+  vars: { tsplay_changes: [remove the label tsplay.dev/skipped] }
   assert: { that: 'true', quiet: true }
   changed_when: true
 

@@ -23,4 +23,5 @@
   when: (vars.airgap_dir ?? null) !== null
 
 - name: Install Helm
+  vars: { tsplay_changes: [install Helm] }
   script: { cmd: 'helm.sh <%= kubeadm_helm_archive.sha256 %> <%= facts.arch %>', creates: /usr/local/bin/helm }

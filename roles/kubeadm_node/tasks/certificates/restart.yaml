@@ -2,6 +2,7 @@
   when: kubeadm_has_external_ca && !ansible_check_mode
 
 - name: Renew the certificates, and restart the control plane
+  vars: { tsplay_changes: [renew the certificates of the control plane] }
   kubeadm_step: { src: renew.sh, installation: <%= kubeadm_installation %> }
   register: kubeadm_renewed
 

@@ -6,7 +6,7 @@ import type { Plan } from '../../../../roles/lib/plan/plan.js'
 import { completePlan } from '../../../../runner/app/plan/complete-plan.js'
 import { findingsOf } from '../../../../runner/app/plan/findings.js'
 import { planRows } from '../../../../runner/app/plan/text.js'
-import { creation, deletion, destruction, type Phrase } from '../../../../runner/changes.js'
+import { creation, deletion, destruction, execution, type Phrase } from '../../../../runner/changes.js'
 import { outline as outlineSchema } from '../../../../runner/modules/control/outline.js'
 import { rowLines } from '../../../../runner/report/rows.js'
 import { cluster, plan, restart, volumeOn } from './clusters.js'
@@ -160,4 +160,23 @@ it('changed keys have no text that may be a secret', () => {
   expect(writtenKeys({ ...writeOf(secret('Yg=='), secret('YQ==')), predicted: secret('Yg==') })).toEqual([
     { name: 'data.db' },
   ])
+})
+
+it.each([
+  [{ phrases: [execution('trial.sh')] }, 'run trial.sh'],
+  [{ phrases: [] }, 'run service'],
+  [{ phrases: [], label: 'haproxy' }, 'run service (haproxy)'],
+  [{ phrases: [], isUnknown: true }, 'further changes, which depend on an earlier one'],
+  [
+    { phrases: [], isUnknown: true, label: 'haproxy' },
+    'further changes (haproxy), which depend on an earlier one',
+  ],
+])('the change %j of a shipped task does not show its name', (change, text) => {
+  const findings = findingsOf({
+    type: 'host_finished',
+    task: { id: 1, name: 'Task', module: 'service', at: '', handler: false, shipped: true },
+    result: { host: 's1', status: 'changed', ignored: false, items: [], durationMs: 0 },
+    prediction: { changes: [{ isUnknown: false, writes: [], ...change }] },
+  })
+  expect(findings.map((finding) => finding.text)).toEqual([text])
 })
