@@ -12,20 +12,6 @@
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 
-- import_playbook: parts/shared/kubespray.yaml
-
-- import_playbook: parts/shared/survey.yaml
-  vars: { kube_configures: false }
-
-- import_playbook: parts/shared/skip.yaml
-
-- import_playbook: parts/<%= kube_distribution %>/addons.yaml
-
-- import_playbook: parts/shared/dns.yaml
-
-- name: Show the plan
-  hosts: "<%= ansible_check_mode ? kube_hosts : [] %>"
-  gather_facts: false
-  tasks:
-    - import_role: { name: kube_plan, tasks_from: make }
-      vars: { kube_request: { batch: 0, phases: ["<%= kubeMarksPhase(kube_spec, kube_state, ansible_play_hosts) %>"] } }
+- import_playbook: parts/converge.yaml
+  vars:
+    kube_operation: { changes: none, removes: none, addons: true }

@@ -24,50 +24,10 @@
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 
-- name: Translate an inventory of kubespray
-  import_playbook: parts/shared/kubespray.yaml
-
-- name: Check the inventory
-  import_playbook: parts/<%= kube_distribution %>/check.yaml
-
-- name: Check your own CAs
-  import_playbook: parts/shared/own-cas.yaml
-
-- name: Read the hosts and the API
-  import_playbook: parts/shared/survey.yaml
-
-- name: Leave out unreachable agents, with --skip-unreachable
-  import_playbook: parts/shared/skip.yaml
-  vars: { kube_skip_sizes: <%= kube_declared_sizes %> }
-
-- name: Remove the nodes that left the inventory and are down
-  import_playbook: parts/shared/prune-first.yaml
-
-- name: Warn of certificates that expire soon
-  import_playbook: parts/shared/expiry.yaml
-
-- name: Prepare the hosts, with their runtime, cgroup driver and firewall
-  import_playbook: parts/<%= kube_distribution %>/prepare.yaml
-  vars: { kubeadm_mode: cluster }
-
-- name: Set up the virtual address of the API
-  import_playbook: parts/shared/api-vip.yaml
-
-- name: Create, join, restart and upgrade the nodes, and apply the add-ons
-  import_playbook: parts/<%= kube_distribution %>/cluster.yaml
-
-# Working nodes leave last, so that their pods can move to those that have joined.
-- name: Remove the working nodes that left the inventory
-  import_playbook: parts/shared/prune-last.yaml
-
-- name: Scale CoreDNS
-  import_playbook: parts/shared/dns.yaml
-
-- name: Show the result
-  import_playbook: parts/shared/apply-result.yaml
-
-- name: Show the workloads that are not back after a repair
-  import_playbook: parts/shared/workloads.yaml
-
-- name: Fail for the charts that are not installed
-  import_playbook: parts/shared/failures.yaml
+- import_playbook: parts/converge.yaml
+  vars:
+    kube_operation: { changes: all, removes: departed, addons: true }
+    kube_applies: true
+    cluster_scale_prune: <%= vars.prune_nodes ?? false %>
+    cluster_remove_force: <%= toBool(vars.force ?? false) %>
+    kube_skip_sizes: <%= vars.kube_declared_sizes %>

@@ -17,36 +17,6 @@
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 
-- name: Translate an inventory of kubespray
-  import_playbook: parts/shared/kubespray.yaml
-
-- name: Check the inventory
-  import_playbook: parts/<%= kube_distribution %>/check.yaml
-
-- name: Check your own CAs
-  import_playbook: parts/shared/own-cas.yaml
-
-- name: Read the hosts and the API
-  import_playbook: parts/shared/survey.yaml
-
-- name: Leave out unreachable agents, with --skip-unreachable
-  import_playbook: parts/shared/skip.yaml
-
-- name: Warn of certificates that expire soon
-  import_playbook: parts/shared/expiry.yaml
-
-- name: Prepare the hosts, with their runtime, cgroup driver and firewall
-  import_playbook: parts/<%= kube_distribution %>/prepare.yaml
-  vars: { kubeadm_mode: cluster }
-
-- name: Set up the virtual address of the API
-  import_playbook: parts/shared/api-vip.yaml
-
-- name: Create, join, restart and upgrade the nodes, and apply the add-ons
-  import_playbook: parts/<%= kube_distribution %>/cluster.yaml
-
-- name: Scale CoreDNS
-  import_playbook: parts/shared/dns.yaml
-
-- name: Fail for the charts that are not installed
-  import_playbook: parts/shared/failures.yaml
+- import_playbook: parts/converge.yaml
+  vars:
+    kube_operation: { changes: all, removes: none, addons: true }

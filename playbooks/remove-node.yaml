@@ -16,59 +16,8 @@
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 
-- import_playbook: parts/shared/kubespray.yaml
-
-- import_playbook: parts/shared/survey.yaml
-  vars: { kube_configures: false, kube_refuses: servers }
-
-- name: Plan the removal
-  hosts: <%= kube_hosts %>
-  become: true
-  gather_facts: false
-  any_errors_fatal: true
-  vars_prompt:
-    - name: node
-      prompt: Name of the node to remove
-      private: false
-      when: vars.node === undefined
-  tasks:
-    - name: Set the removal options
-      set_fact:
-        cluster_remove_names: <%= kubeNodeNames(vars.node) %>
-        cluster_remove_force: <%= toBool(vars.force ?? false) %>
-
-    - include_role: { name: kube_cluster, tasks_from: skip }
-      vars: { kube_skip_except: <%= cluster_remove_names %> }
-      when: kubeSilentHosts(kube_agents, hostvars).length > 0
-
-    - import_role: { name: kube_remove, tasks_from: plan }
-
-    - name: Check that the limit includes the hosts to remove
-      fail:
-        code: limit
-        msg: "--limit excludes <%= kube_excluded.map(node => node.host).join(', ') %>, so it would join again. Nothing was changed"
-        remedies:
-          - { text: Run it without --limit, repeat: true, limit: null }
-      run_once: true
-      vars:
-        kube_excluded: <%= kube_removal.leave.filter(node => node.ready && node.host !== null && !ansible_play_hosts_all.includes(node.host)) %>
-      when: kube_excluded.length > 0
-
-    # Creates the groups kube_leave and kube_stay for the plays below.
-    - import_role: { name: kube_remove, tasks_from: group-hosts }
-
-    - import_role: { name: kube_cluster, tasks_from: ownership/require }
-      when: kube_staying.includes(inventory_hostname)
-
-- import_playbook: parts/shared/removal.yaml
-
-- name: Show the result
-  hosts: <%= kube_hosts %>
-  become: true
-  gather_facts: false
-  tasks:
-    - import_role: { name: kube_remove, tasks_from: report }
-
-- import_playbook: parts/shared/dns.yaml
-
-- import_playbook: parts/shared/workloads.yaml
+- import_playbook: parts/converge.yaml
+  vars:
+    kube_operation: { changes: none, removes: named, addons: false }
+    cluster_remove_force: <%= toBool(vars.force ?? false) %>
+    kube_skip_except: <%= vars.cluster_remove_names %>

@@ -19,63 +19,12 @@
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 
-- import_playbook: parts/shared/kubespray.yaml
-
-- name: Check the options
-  hosts: <%= kube_hosts %>
-  gather_facts: false
-  any_errors_fatal: true
-  vars: &request
+- import_playbook: parts/converge.yaml
+  vars:
+    kube_operation: { changes: joins, removes: old, addons: false }
     cluster_scale_pool: <%= vars.pool ?? null %>
     cluster_scale_replicas: <%= vars.replicas ?? null %>
     cluster_scale_old: <%= String(vars.old ?? '').split(/[\s,]+/).filter(name => name !== '') %>
+    cluster_scale_prune: false
     cluster_remove_force: <%= toBool(vars.force ?? false) %>
-  tasks:
-    - import_role: { name: kube_remove, tasks_from: scale/check-replacement }
-
-- import_playbook: parts/shared/survey.yaml
-  vars: { kube_configures: false, kube_refuses: servers }
-
-- import_playbook: parts/shared/skip.yaml
-  vars: { kube_skip_except: '<%= String(vars.old).split(/[\s,]+/).flatMap(name => groups[name] ?? name) %>' }
-
-- name: Plan the replacement
-  hosts: <%= kube_hosts %>
-  become: true
-  gather_facts: false
-  any_errors_fatal: true
-  vars: *request
-  tasks:
-    - import_role: { name: kube_remove, tasks_from: scale/plan-replacement }
-
-    - import_role: { name: kube_remove, tasks_from: check-host }
-      when: kube_leaving_node !== null
-
-# Given the plan above, scale.yaml joins the new nodes and removes no node of the pool.
-- import_playbook: scale.yaml
-
-- name: Plan the removal of the old nodes
-  hosts: <%= kube_hosts %>
-  become: true
-  gather_facts: false
-  any_errors_fatal: true
-  vars: *request
-  tasks:
-    - import_role: { name: kube_remove, tasks_from: scale/plan-replacement }
-
-    - import_role: { name: kube_remove, tasks_from: group-hosts }
-
-    # Looks again, because scale.yaml has wiped the leftovers.
-    - import_role: { name: kube_remove, tasks_from: scale/find-leftovers }
-
-- import_playbook: parts/shared/removal.yaml
-  vars: *request
-
-- name: Show the result of the replacement
-  hosts: <%= kube_hosts %>
-  become: true
-  gather_facts: false
-  tasks:
-    - import_role: { name: kube_remove, tasks_from: report }
-
-- import_playbook: parts/shared/dns.yaml
+    kube_skip_except: <%= cluster_scale_old.flatMap(name => groups[name] ?? name) %>

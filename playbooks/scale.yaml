@@ -20,52 +20,11 @@
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 
-- name: Translate an inventory of kubespray
-  import_playbook: parts/shared/kubespray.yaml
-
-- name: Check the options
-  import_playbook: parts/shared/scale-options.yaml
-  vars: &request
+- import_playbook: parts/converge.yaml
+  vars:
+    kube_operation: { changes: joins, removes: surplus, addons: false }
     cluster_scale_pool: <%= vars.pool ?? null %>
     cluster_scale_replicas: <%= vars.replicas ?? null %>
     cluster_scale_prune: <%= vars.prune ?? false %>
     cluster_remove_force: <%= toBool(vars.force ?? false) %>
-
-- name: Read the hosts and the API
-  import_playbook: parts/shared/survey.yaml
-  vars: { kube_configures: false, kube_refuses: servers }
-
-- name: Leave out unreachable agents, with --skip-unreachable
-  import_playbook: parts/shared/skip.yaml
-  vars: { kube_skip_sizes: "<%= [...kube_declared_sizes, ...vars.replicas === undefined ? [] : [{ pool: vars.pool, size: vars.replicas }]] %>" }
-  when: vars.kube_replacement === undefined
-
-- name: Choose the hosts that join and leave
-  import_playbook: parts/shared/scale-choose.yaml
-  vars: *request
-
-- name: Check the joining hosts
-  import_playbook: parts/shared/scale-preflight.yaml
-
-- name: Plan the joins
-  import_playbook: parts/<%= kube_distribution %>/scale-plan.yaml
-
-- name: Prepare the joining hosts
-  import_playbook: parts/shared/scale-prepare.yaml
-
-- name: Drain, remove and wipe the nodes that leave
-  import_playbook: parts/shared/leave.yaml
-  vars: *request
-
-- name: Join the hosts
-  import_playbook: parts/<%= kube_distribution %>/scale-join.yaml
-
-- name: Label the nodes, and check the pod network
-  import_playbook: parts/shared/scale-finish.yaml
-
-- name: Show the result
-  import_playbook: parts/shared/scale-result.yaml
-  vars: *request
-
-- name: Scale CoreDNS
-  import_playbook: parts/shared/dns.yaml
+    kube_skip_sizes: "<%= [...vars.kube_declared_sizes, ...vars.replicas === undefined ? [] : [{ pool: vars.pool, size: vars.replicas }]] %>"

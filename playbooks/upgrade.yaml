@@ -20,22 +20,7 @@
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 
-- import_playbook: parts/shared/kubespray.yaml
-
-- import_playbook: parts/<%= kube_distribution %>/check.yaml
-
-- import_playbook: parts/shared/survey.yaml
-  vars: { kube_configures: false }
-
-- import_playbook: parts/shared/skip.yaml
-
-- import_playbook: parts/<%= kube_distribution %>/upgrade.yaml
-  vars: { k3s_crosses_minor: true }
-
-- name: Compare the version with the inventory
-  hosts: <%= kube_hosts %>
-  gather_facts: false
-  roles: [kube_cluster]
-  tasks:
-    - name: Say what to set in the inventory
-      kube_version_advice: { setting: <%= kube_distribution %>_version }
+- import_playbook: parts/converge.yaml
+  vars:
+    kube_operation: { changes: version, removes: none, addons: false }
+    k3s_crosses_minor: true

@@ -8,6 +8,8 @@ import type { Effective } from 'tsplay/roles/lib/ownership/k3s/settings.js'
 import type { k3sRuntimeCheckModule } from './library/k3s_runtime_check.js'
 
 export interface Params {
+  /** The server that takes the place of the first one, which may be down or new. Default: none. */
+  k3s_leading_server?: string | null
   /** The files of the runtime that the run will write. */
   k3s_next_files: readonly { dest: string; content: string }[]
   k3s_deletes_files: boolean

@@ -1,10 +1,26 @@
+import type { TaskResult } from 'tsplay/roles/lib/cluster/types.js'
+import type { Membership, MembershipRequest } from 'tsplay/roles/lib/membership/members.js'
 import type { Check } from 'tsplay/roles/lib/plan/checks.js'
 import type { Plan } from 'tsplay/roles/lib/plan/plan.js'
 import type { Extras, Recorded, Summary } from 'tsplay/roles/lib/plan/summary.js'
 import type { Turn } from 'tsplay/roles/lib/plan/turns.js'
 import type { Phase, Request } from 'tsplay/roles/lib/state/request.js'
 
+/** What a command asks of playbooks/parts/converge.yaml. */
+export interface Operation {
+  /** What may change on nodes: `all` that differs from the inventory, only their `version`, or only that hosts `joins`. */
+  readonly changes: 'all' | 'version' | 'joins' | 'none'
+  readonly removes: MembershipRequest['removes']
+  /** Whether it applies labels, taints, manifests and charts. */
+  readonly addons: boolean
+}
+
 export interface Params {
+  kube_operation: Operation
+  /** Whether the hosts have joined. Default: false. */
+  kube_after_joins?: boolean
+  /** The server that reads the record of unfinished removals. */
+  kube_leaving_reader: string
   kube_request?: Request
   kube_plan_stage?: 'check' | 'first' | 'prepared'
   /** The steps of this host outside the phases. Default: none. */
@@ -24,6 +40,10 @@ export interface Inputs {
 }
 
 export interface Results {
+  kube_membership: Membership & { api_host: string | null }
+  /** The spare hosts, as `idle`. */
+  kube_pools: Membership
+  kube_leaving_record: TaskResult
   /** The latest plan. Null after a new survey. */
   kube_plan: (Plan & { time: number }) | null
   /** The objects and warnings that the plan shows beside its steps. */

@@ -71,7 +71,7 @@ it('reports a misspelled phase or group where it is set, and where it is read', 
   expect(problems.map(({ at }) => at)).toEqual(
     [2, 4, 5, 7, 9, 10, 12].map((line) => `playbooks/p.yaml:${line}`),
   )
-  expect(problems[0]!.message).toMatch(/"k3s-snapshots".*add it in roles\/kube_state\/lib\/phase-names.ts/)
+  expect(problems[0]!.message).toMatch(/"k3s-snapshots".*add it in roles\/lib\/state\/phase-names.ts/)
   expect(problems[3]!.message).toMatch(/"kube_keep".*add it in roles\/kube_common\/interface.ts/)
 })
 

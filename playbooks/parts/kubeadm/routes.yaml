@@ -3,7 +3,7 @@
   tsplay_version: 0.9.0-dev
 
 - name: Update the pod network
-  hosts: <%= kube_future_nodes.filter(host => kubeadm_nodes.includes(host)) %>
+  hosts: <%= kubeadm_routed_hosts.filter(host => kubeadm_nodes.includes(host)) %>
   become: true
   gather_timeout: <%= cluster_facts_timeout %>
   gather_subset: [min, kubeadm]

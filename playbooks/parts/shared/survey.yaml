@@ -20,8 +20,7 @@
       kube_ignore_earlier_keys: {}
       run_once: true
 
-    # Puts the hosts that cluster_pool_sizes does not need into the group kube_spare.
-    - include_role: { name: kube_remove, tasks_from: find-spare }
+    - include_role: { name: kube_plan, tasks_from: members/spare }
       when: kube_declared_sizes.length > 0 && vars.kube_reads !== 'servers' && kube_refused !== 'servers'
 
     - import_role: { name: kube_cluster, tasks_from: ownership/require }

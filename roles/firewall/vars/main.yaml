@@ -33,7 +33,7 @@ firewall_seen: <%= ansible_play_hosts %>
 firewall_gone: []
 firewall_listed_peers: <%= kubeFirewallPeers({ firewall_nodes, kube_servers, hostvars, kube_addresses, firewall_seen }) %>
 # apply.yaml keeps the rules of nodes that are not in the inventory, until they have left.
-firewall_all_peers: <%= [...firewall_listed_peers, ...kubeUnlistedPeers(vars.kube_departures?.unlisted ?? [], firewall_gone)] %>
+firewall_all_peers: <%= [...firewall_listed_peers, ...kubeUnlistedPeers(vars.kube_membership?.peers ?? [], firewall_gone)] %>
 firewall_unknown_peers: '<%= kubeUnknownPeers({ firewall_peers: firewall_all_peers }) %>'
 firewall_grouped_peers: <%= kubeGroupedPeers({ firewall_all_peers, firewall_node_networks, firewall_networks }) %>
 firewall_peers: <%= firewall_grouped_peers.filter(peer => peer.host !== inventory_hostname) %>

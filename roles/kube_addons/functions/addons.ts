@@ -6,10 +6,9 @@ import { kubeHasSteps } from 'tsplay/roles/kube_plan/functions/plan.js'
 export const kubeChangesNodes = pure(
   (
     plan: Parameters<typeof kubeHasSteps>[0] | null | undefined,
-    departures?: { readonly departed: readonly unknown[]; readonly surplus: readonly unknown[] },
+    members?: { readonly departed: readonly unknown[]; readonly last: readonly unknown[] },
   ): boolean =>
-    kubeHasSteps(plan ?? {}) ||
-    (departures !== undefined && departures.departed.length + departures.surplus.length > 0),
+    kubeHasSteps(plan ?? {}) || (members !== undefined && members.departed.length + members.last.length > 0),
 )
 
 /** Whether the run creates the cluster. */

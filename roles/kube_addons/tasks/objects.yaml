@@ -86,7 +86,7 @@
         rerun_jobs: <%= vars.rerun_jobs ?? [] %>
         k3s_release: "<%= k3s_addons_charts.length > 0 ? vars.k3s_release ?? null : null %>"
         creates_cluster: <%= kubeCreatesCluster(vars.kube_plan) %>
-        changes_nodes: <%= kubeChangesNodes(vars.kube_plan, vars.kube_departures) %>
+        changes_nodes: <%= kubeChangesNodes(vars.kube_plan, vars.kube_membership) %>
         checkout: <%= k3s_addons_checkout.stdout_lines ?? [] %>
         approved: <%= vars.tsplay_approved ?? omit %>
         wait: <%= cluster_addons_wait %>
@@ -138,4 +138,4 @@
 
     # Otherwise the last play of the playbook does this.
     - import_tasks: failures.yaml
-      when: "!kubeChangesNodes(vars.kube_plan, vars.kube_departures)"
+      when: "!kubeChangesNodes(vars.kube_plan, vars.kube_membership)"

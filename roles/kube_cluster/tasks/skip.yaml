@@ -12,11 +12,7 @@
     approved: <%= vars.tsplay_approved?.flatMap(summary => summary.data?.skipped ?? []) ?? null %>
   run_once: true
   any_errors_fatal: true
-  register: kube_skip_found
-
-# replace.yaml skips a second run of this role, and a skipped task overwrites its registered result.
-- name: Store the absent agents
-  set_fact: { kube_absences: <%= kube_skip_found %> }
+  register: kube_absences
 
 - name: Leave the agent out of the next plays
   group_by: { key: tsplay_skipped }

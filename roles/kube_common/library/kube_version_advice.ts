@@ -15,7 +15,7 @@ export const kubeVersionAdvice = defineControl({
   doc: {
     summary: 'Advise to set the version of the command line in the inventory',
     description: 'It warns in check mode, and otherwise ends the run with the advice.',
-    examples: ['- kube_version_advice: { setting: k3s_version }'],
+    examples: ['- kube_version_advice: { setting: <%= kube_distribution %>_version }'],
   },
   args: z.strictObject({ setting: text.describe('The variable with the version.') }),
   run({ setting }, control) {

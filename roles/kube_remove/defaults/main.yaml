@@ -11,12 +11,7 @@ kube_removed_nodes: []
 kube_join_phases: []
 kube_remove_wipes: true
 kube_remove_hosts: <%= kube_inventory_hosts %>
-kube_remove_before_joins: <%= vars.kube_replacement !== undefined && (vars.kube_scale === undefined || ansible_check_mode) %>
+kube_remove_before_joins: false
 kube_not_removed: []
 # Nodes that must be Ready while others leave.
 kube_remove_successors: []
-
-cluster_scale_pool: null
-cluster_scale_replicas: null
-cluster_scale_prune: false
-cluster_scale_old: []

@@ -5,7 +5,7 @@ import type { LeavingNode } from 'tsplay/roles/lib/membership/leaving.js'
 import type { Change, Phase, Request } from 'tsplay/roles/lib/state/request.js'
 
 interface Options {
-  /** The result of kube_scale_plan, if the playbook scales. */
+  /** Set if the command chooses the hosts that join. */
   readonly scale: { readonly stay: Hosts; readonly idle: Hosts } | null
   /** The phases that come before the removal. */
   readonly earlier: readonly Phase[]

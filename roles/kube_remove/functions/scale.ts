@@ -19,10 +19,10 @@ export const kubeMembersChange = pure(
 /** Returns the former nodes that were unreachable, and therefore were not cleaned up. */
 export const kubeNotCleaned = pure(
   ({
-    kube_scale: plan,
+    kube_membership: plan,
     hostvars,
   }: {
-    kube_scale: { leave: Hosts; idle: Hosts }
+    kube_membership: { leave: Hosts; idle: Hosts }
     hostvars: HostVars<{
       kube_leaving_facts?: Removal['kube_leaving_facts']
       kube_idle_files?: Results['kube_idle_files']

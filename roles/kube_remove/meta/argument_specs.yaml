@@ -8,10 +8,3 @@ argument_specs:
       cluster_member_timeout: { type: int, default: 120, description: 'Time limit for the removal of an etcd member, in seconds.' }
       cluster_not_ready_timeout: { type: int, default: 90, description: 'How long to wait until the node of an unreachable host is NotReady, in seconds.' }
       cluster_successor_timeout: { type: int, default: 300, description: 'How long replace.yaml waits for a node that takes over, in seconds.' }
-  scale:
-    short_description: Plans which hosts join the cluster and which leave it. Changes nothing.
-    options:
-      cluster_scale_pool: { type: str, description: 'The group of agents to resize. Default: the whole inventory.' }
-      cluster_scale_replicas: { type: int, description: 'Number of hosts of the pool that should be nodes. Default: all.' }
-      cluster_scale_prune: { type: bool, default: false, description: Remove nodes that are not in the inventory. }
-      cluster_scale_old: { type: list, elements: str, default: [], description: 'For replace.yaml: the hosts or groups to replace.' }

@@ -9,12 +9,12 @@
   run_once: true
   register: kube_removal
 
-# replace.yaml plans the removal before and after the joins. Check mode has joined nothing by then.
+# A replacement plans the removal before and after the joins. Check mode has joined nothing by then.
 - name: List the changes of the removal
   set_fact: { kube_removal_request: "<%= kubeRemovalRequest(kube_removal.leave, hostvars, kube_removal_options) %>" }
   vars:
     kube_removal_options:
-      scale: <%= vars.kube_scale ?? null %>
+      scale: "<%= vars.kube_operation?.changes === 'joins' ? vars.kube_membership : null %>"
       earlier: "<%= ansible_check_mode && kube_joining.length > 0 ? hostvars[kube_joining[0]].kube_join_phases : [] %>"
       wipes: <%= kube_remove_wipes %>
       force: <%= cluster_remove_force %>

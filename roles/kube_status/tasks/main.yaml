@@ -60,7 +60,7 @@
   vars: { kube_volumes_host: <%= kube_status_answered %>, kube_awaited_claims: <%= kube_status_waits %> }
   when: kube_status_waits.length > 0
 
-- include_role: { name: kube_remove, tasks_from: read-leaving }
+- include_role: { name: kube_plan, tasks_from: members/read-leaving }
   vars: { kube_leaving_reader: <%= kube_status_answered %> }
   when: kube_status_answered !== null && !kube_status_is_partial
 
@@ -73,7 +73,7 @@
     silent: <%= kubeSilentHosts(kube_nodes, hostvars) %>
     spare_pools: <%= kubeSparePools(kube_declared_sizes, groups, kube_spare.filter(host => kube_state.hosts[host])) %>
     problems:
-      pool-size: <%= vars.kube_pools?.problems ?? [] %>
+      pool-size: <%= vars.kube_pools?.kept ?? [] %>
       control-plane: <%= kube_status_members.problems ?? [] %>
       network-policy: <%= kube_status_members.policies ?? [] %>
       unenforced-list: <%= kubeUnenforcedLists(ansible_play_hosts, hostvars) %>

@@ -1,5 +1,5 @@
 import { type Reason, refusal } from 'tsplay/kit'
-import type { ClusterNode, InventoryHost } from '../cluster/cluster-view.js'
+import type { ClusterNode } from '../cluster/cluster-view.js'
 import { isOlder, type Release } from '../cluster/releases.js'
 import { withReason } from './removal.js'
 
@@ -32,21 +32,6 @@ export function joinProblem(request: JoinRequest): Reason | undefined {
       { text: 'Move the data to etcd, and add the servers', command: 'cluster' },
     )
   return undefined
-}
-
-/**
- * Returns the address that new nodes join through: the inventory's endpoint, or the first responding server if the endpoint
- * points to a server that is down.
- */
-export function joinAddress(
-  endpoint: string,
-  hosts: readonly InventoryHost[],
-  answering: readonly string[],
-): string {
-  const owner = hosts.find(({ name, server, addresses }) => server && [name, ...addresses].includes(endpoint))
-  if (owner === undefined || answering.includes(owner.name)) return endpoint
-  const [first] = answering
-  return hosts.find(({ name }) => name === first)?.addresses[0] ?? endpoint
 }
 
 export const silentServers = (servers: readonly string[], errors: Readonly<Record<string, string>>): Reason =>

@@ -34,7 +34,7 @@ export function checkRoleCopy(path: string, files: Files): Diagnostic[] {
 
 /** Whether a path ends like that of a part of the shipped playbooks. Only these, and their copies, may import one. */
 export function isShippedPart(path: string, files: Files): boolean {
-  const name = /\/(parts\/[^/]+\/[^/]+)$/.exec(path)?.[1]
+  const name = /\/(parts\/(?:[^/]+\/[^/]+|converge\.yaml))$/.exec(path)?.[1]
   return name !== undefined && files.isFile(resolve(shippedFolder('playbooks', files), name))
 }
 

@@ -12,7 +12,7 @@ import { type ParseContext, type PlayParts, type Reader, staticContext } from '.
 import { onlyHandlers } from './include/handlers.js'
 import { extendContext, inheritKeywords } from './inherit.js'
 import { supported } from './keywords.js'
-import { staticConditionValue } from './possible-values.js'
+import { decided } from './possible-values.js'
 import { ansibleLayers, ownVariables, type RoleUse, withRoles } from './role/layers.js'
 import { readRole } from './role/role.js'
 import type { Role } from './role/types.js'
@@ -83,13 +83,9 @@ export function readRoleEntry(
   reader: Reader,
   dependents: readonly string[] = [],
 ): ReadRole {
-  const staticCondition = written.kind === 'mapping' ? staticConditionValue(written, reader) : undefined
-  if (staticCondition === false) return noRole
-  // Drop a condition that is always true, so that the entry counts as a duplicate of one without `when`.
-  const node =
-    staticCondition && written.kind === 'mapping'
-      ? { ...written, entries: written.entries.filter(({ key }) => key !== 'when') }
-      : written
+  // Without a condition that is always true, the entry counts as a duplicate of one without `when`.
+  const node = written.kind === 'mapping' ? decided(written, reader) : written
+  if (!node) return noRole
   const mapping = node.kind === 'mapping' ? node : undefined
   const nameNode = mapping ? (nodeOf(mapping, 'role') ?? nodeOf(mapping, 'name')) : node
   const name = nameNode && staticText(nameNode, 'the name of a role', staticContext(context), reader)

@@ -11,7 +11,7 @@ import { type Reader, readValue } from './context.js'
 import { inheritKeywords, noKeywords } from './inherit.js'
 import { detectFileLanguage, isShipped } from './language.js'
 import { type ImportContext, type ParsedPlay, playVars, readPlay } from './play.js'
-import { combinations, readPossibleValues, staticConditionValue } from './possible-values.js'
+import { combinations, decided, readPossibleValues } from './possible-values.js'
 import { playbookFiles } from './role/find.js'
 import { staticText } from './static-text.js'
 import { checkKeys, expectList, isTemplate, nodeOf } from './structure.js'
@@ -81,17 +81,23 @@ function readPlaybook(path: string, outer: Reader, origin: Origin): ParsedPlay[]
       if (header.possibleValues?.size)
         reader = {
           ...reader,
-          possibleValues: readPossibleValues(header.possibleValues, origin.inventory, reader),
+          possibleValues: readPossibleValues(
+            header.possibleValues,
+            origin.inventory,
+            origin.imported.layers,
+            reader,
+          ),
         }
       continue
     }
     const mapping = withNormalizedKeys(written)
     const name = nodeOf(mapping, 'import_playbook')
     if (name) {
-      if (staticConditionValue(mapping, reader) === false) continue
+      const entry = decided(mapping, reader)
+      if (!entry) continue
       const inner = {
         chain: [...origin.chain, path],
-        imported: importContextOf(mapping, origin.imported, reader),
+        imported: importContextOf(entry, origin.imported, reader),
         dir,
       }
       const paths = importedPaths(name, reader, inner)

@@ -11,10 +11,12 @@ import { nodeOf } from './structure.js'
 /**
  * Evaluates `possible_values` of a playbook's header: for each variable, the values that it can have in this run.
  * @param inventory undefined if earlier plays may change it: `groups` and `hostvars` are then empty
+ * @param parameters the `vars` of the imports that lead to the playbook
  */
 export function readPossibleValues(
   declared: ReadonlyMap<string, Node>,
   inventory: Inventory | undefined,
+  parameters: readonly Layer[],
   reader: Reader,
 ): Reader['possibleValues'] {
   const calls = { functions: reader.library.functions }
@@ -27,7 +29,7 @@ export function readPossibleValues(
       // A variable of the inventory may need facts.
       if (!(error instanceof EvaluationError)) throw error
     }
-    return list.evaluate(createScope([], noHosts, calls))
+    return list.evaluate(createScope(parameters, noHosts, calls))
   }
   const found = new Map<string, readonly unknown[]>()
   for (const [name, node] of declared) {
@@ -67,13 +69,24 @@ export function combinations(names: Iterable<string>, { possibleValues }: Reader
 }
 
 /** Returns the value of an entry's `when` if the possible values decide it, and otherwise undefined. */
-export function staticConditionValue(mapping: MappingNode, reader: Reader): boolean | undefined {
-  const { possibleValues } = reader
-  const when = possibleValues && nodeOf(mapping, 'when')
-  if (when?.kind !== 'scalar' || dialectOf(when.span).hasJinjaSyntax) return undefined
-  const [condition] = readConditions(when, reader)
+function staticConditionValue(mapping: MappingNode, reader: Reader): boolean | undefined {
+  const when = reader.possibleValues && nodeOf(mapping, 'when')
+  if (!when || dialectOf(when.span).hasJinjaSyntax) return undefined
+  const values = (when.kind === 'sequence' ? when.items : [when]).map((each) => conditionValue(each, reader))
+  return values.includes(false) ? false : values.includes(undefined) ? undefined : true
+}
+
+/** Returns an entry without its `when` if that is always true, and undefined if it is never true. */
+export function decided(mapping: MappingNode, reader: Reader): MappingNode | undefined {
+  const value = staticConditionValue(mapping, reader)
+  if (value === undefined) return mapping
+  return value ? { ...mapping, entries: mapping.entries.filter(({ key }) => key !== 'when') } : undefined
+}
+
+function conditionValue(node: Node, reader: Reader): boolean | undefined {
+  const [condition] = node.kind === 'scalar' ? readConditions(node, reader) : []
   const names = [...(condition?.names ?? [])]
-  if (names.length === 0 || !names.every((name) => possibleValues!.has(name))) return undefined
+  if (names.length === 0 || !names.every((name) => reader.possibleValues!.has(name))) return undefined
   const results = new Set(combinations(names, reader).map((layer) => resultWith(condition!, layer)))
   return results.size === 1 ? [...results][0] : undefined
 }

@@ -86,9 +86,9 @@ describe('invalid scaling options', () => {
     const modules = refused.events.flatMap((event) =>
       event.type === 'task_started' ? [event.task.module] : [],
     )
-    expect(modules.filter((name) => !['kube_scale_plan', 'validate_argument_spec'].includes(name))).toEqual(
-      [],
-    )
+    expect(
+      modules.filter((name) => !['kube_membership', 'set_fact', 'validate_argument_spec'].includes(name)),
+    ).toEqual([])
   })
 })
 

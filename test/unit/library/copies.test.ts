@@ -36,7 +36,7 @@ const restamp = (path: string, line: string) =>
   writeFileSync(path, readFileSync(path, 'utf8').replace(/ *tsplay_version: .*\n/, line))
 
 it('states this version in each shipped role and playbook', () => {
-  const roles = readdirSync(`${root}/roles`).filter((name) => !name.includes('.'))
+  const roles = readdirSync(`${root}/roles`).filter((name) => !name.includes('.') && name !== 'lib')
   const playbooks = readdirSync(`${root}/playbooks`, { recursive: true, encoding: 'utf8' }).filter(
     (name) => name.endsWith('.yaml') && name !== 'parts/options.yaml',
   )
@@ -66,10 +66,10 @@ describe('a copy of a role', () => {
     ['tsplay_version: 0.0.1\n', 'is from 0.0.1'],
     ['', 'has no tsplay_version'],
   ])('is refused with the line %j, also by a playbook that does not run it', (line, found) => {
-    const cwd = projectWith('roles/k3s_token')
+    const cwd = projectWith('roles/k3s_credentials')
     restamp(`${cwd}/roles/k3s_credentials/meta/main.yaml`, line)
     expect(errorsOf(cwd, 'status.yaml')).toEqual([
-      `role-copy: roles/k3s_token replaces the shipped role k3s_token, and ${found}. This is tsplay ${readVersion()}`,
+      `role-copy: roles/k3s_credentials replaces the shipped role k3s_credentials, and ${found}. This is tsplay ${readVersion()}`,
     ])
   })
 

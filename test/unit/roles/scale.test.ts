@@ -31,13 +31,14 @@ const queryResult = {
 /** s1 and s2 respond and report two nodes; s3 is down. */
 const playbook = `- hosts: k3s_cluster
   gather_facts: false
+  vars: { kube_operation: { changes: joins, removes: surplus, addons: false } }
   tasks:
     - set_fact: { kube_cluster_info: ${JSON.stringify(queryResult)} }
       when: "['s1', 's2'].includes(inventory_hostname)"
-    - import_role: { name: kube_remove, tasks_from: scale }
+    - import_role: { name: kube_plan, tasks_from: members }
       vars: { kube_answers: "<%= ['s1', 's2'].map(host => combine(hostvars[host].kube_cluster_info, { host })) %>", k3s_external_database: true }
     - import_role: { name: kube_remove, tasks_from: plan }
-      vars: { cluster_remove_names: <%= kube_scale_removals %> }
+      vars: { cluster_remove_names: <%= kube_membership.first %> }
 - hosts: <%= groups.kube_leave ?? [] %>
   tasks: [{ fail: { msg: nobody leaves } }]
 - hosts: <%= groups.kube_join ?? [] %>

@@ -10,7 +10,7 @@ k3s_server_hosts: "<%= kube_distribution === 'k3s' ? server_group : [] %>"
 k3s_lost_servers: <%= (String(vars.lost ?? '') || String(hostvars[k3s_servers[0]]?.lost ?? '')).split(',').map(host => host.trim()).filter(host => host !== '') %>
 k3s_remaining_servers: "<%= kube_distribution === 'k3s' ? [server_group, ...k3s_lost_servers.map(host => '!' + host)].join(':') : [] %>"
 k3s_surviving_servers: <%= k3s_servers.filter(host => !k3s_lost_servers.includes(host)) %>
-k3s_first_server: <%= k3s_servers[0] %>
+k3s_first_server: <%= vars.k3s_leading_server ?? k3s_servers[0] %>
 k3s_is_first_server: <%= inventory_hostname === k3s_first_server %>
 # The first server creates the cluster. After that, any live server gives its token and runs kubectl.
 k3s_live_servers: <%= k3sLiveServers(k3s_servers, kube_answering, hostvars) %>

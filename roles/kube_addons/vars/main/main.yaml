@@ -41,5 +41,5 @@ k3s_addons_problems:
   - <%= k3s_addons_chart_files.problems %>
 
 # A run that changes the nodes of an existing cluster finishes them before it fails for a download.
-kube_defers_failures: <%= kubeChangesNodes(vars.kube_plan, vars.kube_departures) && !kubeCreatesCluster(vars.kube_plan) %>
+kube_defers_failures: <%= kubeChangesNodes(vars.kube_plan, vars.kube_membership) && !kubeCreatesCluster(vars.kube_plan) %>
 kube_failed_downloads: <%= kubeFailedDownloads(vars.k3s_addons_fetched, vars.k3s_addons_record.stdout) %>

@@ -15,7 +15,7 @@ kube_has_own_cas: <%= (hostvars[kube_servers[0] ?? '']?.cluster_ca_dir ?? null) 
 # The servers that share api_vip.
 kube_balancers: "<%= hostvars[kube_servers[0] ?? '']?.api_vip ? kube_api_servers : [] %>"
 
-# The pool sizes from cluster_pool_sizes of all hosts, and the spare hosts found by playbooks/parts/shared/pools.yaml.
+# The pool sizes from cluster_pool_sizes of all hosts, and the spare hosts that the survey has found.
 kube_declared_sizes: <%= kubePoolSizes({ groups, hostvars, server_group, agent_group }) %>
 kube_spare: <%= groups.kube_spare ?? [] %>
 # The hosts, grouped by their action in scale.yaml and remove-node.yaml. Idle hosts are not nodes, and do not join.

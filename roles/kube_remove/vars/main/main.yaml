@@ -20,3 +20,5 @@ kube_has_left: <%= kube_removal_outcome.names.includes(kube_leaving_node?.name) 
 
 # The cluster's hosts after the change. Includes agentless servers, since the API may not list one that is down.
 kube_node_hosts: <%= kubeNodeHosts({ groups, server_group, kube_agents, kube_removed_nodes, hostvars, kube_removal }) %>
+
+kube_former_names: <%= (vars.kube_former_hosts ?? []).map(host => host.name) %>

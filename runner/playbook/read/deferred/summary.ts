@@ -6,9 +6,12 @@ import type { Reader } from '../context.js'
 import { noKeywords } from '../inherit.js'
 import { type ShippedInclude, type ShippedRole, shippedIncludes, shippedRoles } from './shipped-includes.js'
 
-/** Identifies an include. Its content depends on the possible values, because they decide conditions while it is loaded. */
+/**
+ * Identifies an include. Its content depends on the possible values, because they decide conditions while it is loaded.
+ * Only names count: a shipped role decides nothing by a mapping, such as the request of a playbook.
+ */
 export const includeKey = (path: string, start: number, values: Play['possibleValues']): string =>
-  `${path}:${start} ${[...(values ?? [])].join(' ')}`
+  `${path}:${start} ${[...(values ?? [])].filter(([, each]) => typeof each[0] === 'string').join(' ')}`
 
 /**
  * Returns the summary of an include if loading it can be deferred. That requires that the include is shipped,

@@ -18,7 +18,7 @@ import { findSummary } from '../deferred/summary.js'
 import { exposeRole, importRole } from '../imports.js'
 import { extendContext, inheritKeywords } from '../inherit.js'
 import { isLoop } from '../keywords.js'
-import { staticConditionValue } from '../possible-values.js'
+import { decided } from '../possible-values.js'
 import { roleFolder } from '../role/find.js'
 import { readRole } from '../role/role.js'
 import { staticText } from '../static-text.js'
@@ -61,12 +61,16 @@ export function readDirective(
   if (name === 'action') return [readComputedAction(entry, mapping, context, reader)]
   const isImport = name.startsWith('import_')
   checkDirective(name, entry, mapping, isImport, reader)
-  if (staticConditionValue(mapping, reader) === false) return []
+  const remaining = decided(mapping, reader)
+  if (!remaining) return []
   const written = readRequest(name, entry, mapping, reader)
   if (!written) return []
   // In Ansible, the `vars` of a block override those of an enclosing import.
   const importLayer = dialectOf(mapping.span).hasAnsiblePrecedence ? 'block-vars' : 'task-vars'
-  const frame = taskFrame(mapping, context, reader, isImport ? importLayer : 'include-params')
+  // An include keeps its condition, because one without a condition is never deferred.
+  const frame = isImport
+    ? taskFrame(remaining, context, reader, importLayer)
+    : taskFrame(mapping, context, reader, 'include-params')
   const request = { ...written, layer: frame.layers[context.layers.length] }
   if (isImport) {
     const inner = extendContext(context, {

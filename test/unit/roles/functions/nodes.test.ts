@@ -130,7 +130,7 @@ it('lists the remaining hosts and the hosts that were not cleaned up', () => {
   }
   expect(kubeNodeHosts(vars(given))).toEqual(['s1', 's3', 's4', 'a1'])
   const hostvars = { a1: { kube_leaving_facts: { unreachable: true } }, a2: {} }
-  expect(kubeNotCleaned(vars({ kube_scale: { leave: ['a1'], idle: ['a2'] }, hostvars }))).toEqual(['a1'])
+  expect(kubeNotCleaned(vars({ kube_membership: { leave: ['a1'], idle: ['a2'] }, hostvars }))).toEqual(['a1'])
 })
 
 it('finds missing and obsolete nftables rules, and always includes the first rule', () => {

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { ClusterNode } from '../../../../roles/lib/cluster/cluster-view.js'
-import { joinAddress, joinProblem } from '../../../../roles/lib/membership/joining.js'
+import { joinProblem } from '../../../../roles/lib/membership/joining.js'
 import { choosePool } from '../../../../roles/lib/membership/pool.js'
 import { reportPools } from '../../../../roles/lib/membership/pool-report.js'
 import { planScale } from '../../../../roles/lib/membership/scale.js'
@@ -130,18 +130,5 @@ describe('new nodes', () => {
     expect(asMessages(join({ join: ['a1'], release: 'v1.35.0+k3s1' }))).toMatch(
       /older version: s1\. Upgrade them first: run upgrade\.yaml/,
     )
-  })
-
-  it('join through another server if the endpoint server does not respond', () => {
-    const host = (name: string, address: string) => ({
-      name,
-      server: true,
-      agent: true,
-      addresses: [address],
-    })
-    const hosts = [host('s1', '10.0.0.1'), host('s2', '10.0.0.2')]
-    expect(joinAddress('10.0.0.1', hosts, ['s2'])).toBe('10.0.0.2')
-    expect(joinAddress('10.0.0.1', hosts, ['s1'])).toBe('10.0.0.1')
-    expect(joinAddress('lb.example.com', hosts, ['s2'])).toBe('lb.example.com')
   })
 })

@@ -1,12 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { kubePlanSummary } from '../../../../roles/kube_plan/functions/plan.js'
-import {
-  kubeDeadNodes,
-  kubeFormerHosts,
-  kubeLastRemoval,
-} from '../../../../roles/kube_remove/functions/prune.js'
+import { kubeFormerHosts, kubeLastRemoval } from '../../../../roles/kube_remove/functions/departed.js'
 import { readRecord, recordText } from '../../../../roles/lib/cluster/node-record.js'
 import { type DepartureRequest, planDepartures } from '../../../../roles/lib/membership/departures.js'
+import { nobody } from '../../../../roles/lib/membership/members.js'
 import { markChanges } from '../../../../roles/lib/node/marks.js'
 import { planOf } from '../../../../roles/lib/plan/plan.js'
 import type { Change } from '../../../../roles/lib/state/request.js'
@@ -132,15 +129,17 @@ describe('nodes that left the inventory', () => {
     ).toContain('renamed could not be read')
   })
 
+  const members = () => ({ ...nobody, departed: plan().departed })
+
   it('return to the groups that still exist, and an agent never to the servers', () => {
     const departed = [{ ...plan().departed[0]!, login: originOf('a2', ['server', 'gpu', 'gone']).login }]
     const groups = { all: ['s1'], server: ['s1'], gpu: [] }
-    expect(kubeFormerHosts({ ...plan(), departed }, ['s1'], groups, ['server', 'agent'])).toEqual([
+    expect(kubeFormerHosts({ ...nobody, departed }, ['s1'], groups, ['server', 'agent'])).toEqual([
       { name: 'a2', groups: ['gpu', 'agent'], ansible_host: 'a2.example', ansible_user: 'debian' },
     ])
   })
 
-  const withNode = (more: object) => ({ ...plan(), departed: [{ ...plan().departed[0]!, ...more }] })
+  const withNode = (more: object) => ({ ...nobody, departed: [{ ...plan().departed[0]!, ...more }] })
 
   it.each<[string, object | null, object[]]>([
     ['is missing', null, []],
@@ -157,14 +156,10 @@ describe('nodes that left the inventory', () => {
   })
 
   it.each([
-    [true, [], ['node/a2']],
-    [false, ['a2'], []],
-  ])('without a host and with Ready %s, %j leave first and %j last', (ready, first, last) => {
-    const departures = withNode({ ready, login: null })
-    expect([kubeDeadNodes(departures), kubeLastRemoval(departures, [s1!], [], 'k3s').names]).toEqual([
-      first,
-      last,
-    ])
+    [true, ['node/a2']],
+    [false, []],
+  ])('without a host and with Ready %s, %j leave last', (ready, last) => {
+    expect(kubeLastRemoval(withNode({ ready, login: null }), [s1!], [], 'k3s').names).toEqual(last)
   })
 
   it.each([
@@ -172,7 +167,10 @@ describe('nodes that left the inventory', () => {
     ['is still in the inventory', 'a2', []],
   ])('are not wiped from a host that %s', (_title, name, added) => {
     const host = { ...a2!, name, identity: { node: 'a2', machine: 'm2', joined: true } }
-    expect(kubeLastRemoval(plan(), [host], added, 'k3s')).toMatchObject({ names: ['node/a2'], confirmed: [] })
+    expect(kubeLastRemoval(members(), [host], added, 'k3s')).toMatchObject({
+      names: ['node/a2'],
+      confirmed: [],
+    })
   })
 
   it.each([
@@ -183,7 +181,7 @@ describe('nodes that left the inventory', () => {
     ['a copy of the machine', { node: 'a2', machine: 'other', joined: true }, false],
   ])('a recorded host that is %s', (_title, identity, isWiped) => {
     const { names, hosts, warnings } = kubeLastRemoval(
-      plan(),
+      members(),
       [s1!, a1!, { ...a2!, identity }],
       ['a2'],
       'k3s',

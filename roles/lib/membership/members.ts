@@ -1,0 +1,225 @@
+import { commandText, hostList, optionText, type Problem, type Reason } from 'tsplay/kit'
+import type { ClusterView, InventoryHost } from '../cluster/cluster-view.js'
+import type { Release } from '../cluster/releases.js'
+import type { Hosts } from '../cluster/types.js'
+import { type PoolSizes, sizesLine } from '../inventory/pool-sizes.js'
+import { doubtfulFirst, doubtfulHosts, doubtText } from '../state/skip/doubt.js'
+import { lossCounter } from '../volumes/loss.js'
+import { type Departed, type Departures, planDepartures } from './departures.js'
+import { joinProblem, silentServers } from './joining.js'
+import { choosePool, type PoolRequest } from './pool.js'
+import { beyondSize, type Losses, sizesProblem, spareWithoutApi } from './pool-sizes.js'
+import { chooseSuccessors, dividePool, planJoins, successorsProblem } from './replacement.js'
+import { identityProblem, planScale, type ScalePlan } from './scale.js'
+
+/**
+ * Which nodes a command removes: those that are `named`, the `old` ones of a pool, the `surplus` of a pool, or those that
+ * have `departed` from the inventory, together with the surplus of the declared sizes.
+ */
+export const removals = ['none', 'named', 'old', 'surplus', 'departed'] as const
+
+/** The command line and the inventory. */
+export interface MembershipRequest extends PoolRequest {
+  readonly removes: (typeof removals)[number]
+  readonly names: readonly string[]
+  readonly old: readonly string[]
+  /** Whether nodes that are not in the inventory leave. */
+  readonly prune: boolean
+  /** The hosts that may join or leave, or null for all. */
+  readonly limit: Hosts | null
+  readonly sizes: PoolSizes
+  /** `cluster_context` */
+  readonly cluster: string
+  readonly release: Release | null
+  readonly externalDatabase: boolean
+}
+
+/** What the run has found. */
+export interface Found extends ClusterView {
+  readonly hosts: readonly InventoryHost[]
+  readonly errors: Readonly<Record<string, string>>
+  readonly volumes: Parameters<typeof lossCounter>[0]
+  /** If no server answers: whether each reachable host has an installation. */
+  readonly installed: Readonly<Record<string, boolean>>
+  /** The record of an unfinished removal. */
+  readonly leaving: string
+  /** The hosts of the run that have not failed. */
+  readonly active: Hosts
+  /** Whether the joins are over. */
+  readonly joined: boolean
+}
+
+export interface Membership extends ScalePlan {
+  /** The nodes that leave before the joins, by names as `findLeaving` takes them. */
+  readonly first: readonly string[]
+  /** The hosts of the inventory that leave after the joins, so that their pods can move to the new nodes. */
+  readonly last: Hosts
+  /** The nodes that have left the inventory. Those that work leave after the joins, too. */
+  readonly departed: readonly Departed[]
+  /** The nodes without a host that the firewalls must still admit. */
+  readonly peers: Departures['unlisted']
+  /** The nodes that must be Ready while others leave. */
+  readonly successors: readonly string[]
+  /** Says which nodes stay, although the inventory does not want them. */
+  readonly kept: readonly string[]
+}
+
+export interface Choice {
+  readonly members: Partial<Membership>
+  readonly says?: readonly string[]
+  readonly warnings?: readonly Reason[]
+}
+
+export interface Refused {
+  readonly problem: Reason | readonly Reason[]
+  readonly code: 'pool' | 'wrong-setting' | 'unidentified-host'
+}
+
+export const nobody: Membership = {
+  ...{ join: [], leave: [], stay: [], idle: [], unlisted: [] },
+  ...{ first: [], last: [], departed: [], peers: [], successors: [], kept: [] },
+}
+
+const badPool = (problem: Reason): Refused => ({ problem, code: 'pool' })
+
+/** Finds what is wrong with a request before any host is contacted. */
+export function requestProblem(request: MembershipRequest): Refused | undefined {
+  const { removes, sizes } = request
+  if (removes === 'named') return undefined
+  const chosen = removes === 'old' ? dividePool(request) : choosePool(request)
+  if ('problem' in chosen) return badPool(chosen.problem)
+  const problem = sizesProblem(sizes, request)
+  return problem && { problem, code: removes === 'none' ? 'wrong-setting' : 'pool' }
+}
+
+/** Decides who joins and who leaves, for every command. The request must have passed `requestProblem`. */
+export function chooseMembers(request: MembershipRequest, found: Found): Choice | Refused {
+  const { removes, sizes } = request
+  if (removes === 'named') return { members: { first: request.names } }
+  const { nodes, hosts, answering } = found
+  const groups = doubtfulFirst(request.groups, nodes, hosts)
+  const losses = lossCounter(found.volumes, nodes)
+  const members = nodes.flatMap(({ host }) => host ?? [])
+  const unwanted =
+    answering.length > 0
+      ? beyondSize(sizes, groups, members, losses)
+      : spareWithoutApi(sizes, groups, found.installed)
+  if (removes === 'none') return withoutRemovals(unwanted, members)
+  if (removes === 'departed') return withoutDeparted(request, found, unwanted)
+  if (answering.length === 0) return badPool(silentServers(request.servers, found.errors))
+  return removes === 'old'
+    ? replaced(request, found)
+    : resized({ ...request, groups }, found, unwanted, losses)
+}
+
+function withoutRemovals(unwanted: Hosts, members: Hosts): Choice {
+  const idle = unwanted.filter((host) => !members.includes(host))
+  const kept = unwanted
+    .filter((host) => members.includes(host))
+    .map(
+      (host) =>
+        `${host}: its pool has more nodes than cluster_pool_sizes declares; ${commandText('scale')} removes the surplus`,
+    )
+  return {
+    members: { idle, kept },
+    says: [...(idle.length > 0 ? [`spare hosts: ${hostList(idle)}`] : []), ...kept],
+  }
+}
+
+/** Nodes that are down leave first, because they would block etcd and the rule for versions. */
+function withoutDeparted(request: MembershipRequest, found: Found, surplus: Hosts): Choice | Refused {
+  const { departed, problems, ...plan } = planDepartures({ ...request, ...found, surplus })
+  if (problems.length > 0) return { problem: problems, code: 'unidentified-host' }
+  const isDown = found.answering.length === 0 && found.hosts.some(({ identity }) => identity?.joined)
+  const unknown =
+    'no API server is reachable, so no node is removed: repeat the command once the cluster runs'
+  const first = departed.filter(({ ready, deleted }) => !ready && !deleted).map(({ name }) => `node/${name}`)
+  return {
+    members: {
+      first,
+      last: plan.surplus,
+      departed,
+      peers: plan.unlisted,
+      kept: isDown ? [unknown] : plan.warnings,
+    },
+  }
+}
+
+function resized(
+  request: MembershipRequest,
+  found: Found,
+  unwanted: Hosts,
+  losses: Losses,
+): Choice | Refused {
+  const { groups, pool, servers, agents, limit, replicas } = request
+  const plan = planScale({
+    nodes: found.nodes,
+    candidates: pool === null ? [...servers, ...agents] : groups[pool]!,
+    unread: found.hosts.filter(({ identity }) => identity === null).map(({ name }) => name),
+    ...{ unwanted, losses, limit: limit ?? undefined, replicas: replicas ?? undefined },
+  })
+  const first = [
+    ...(request.prune ? plan.unlisted : []).map((name) => `node/${name}`),
+    ...plan.leave.map((host) => `host/${host}`),
+  ]
+  return withJoins({ ...plan, first }, request, found)
+}
+
+function replaced(request: MembershipRequest, found: Found): Choice | Refused {
+  const pool = dividePool(request)
+  if ('problem' in pool) return badPool(pool.problem)
+  const { nodes, active, joined } = found
+  const replacement = { old: pool.old, successors: chooseSuccessors(pool, nodes) }
+  const problem = successorsProblem(replacement, nodes, active, joined, request.groups.tsplay_skipped)
+  if (problem !== undefined) return badPool(problem)
+  const names = new Map(nodes.map((node) => [node.host, node.name]))
+  const last = pool.old.filter((host) => names.has(host))
+  const successors = replacement.successors.flatMap((host) => names.get(host) ?? [])
+  const members = { ...planJoins(replacement, nodes), last, successors }
+  const says = [
+    `to leave: ${last.join(', ') || 'none'}`,
+    `${request.pool} afterwards: ${replacement.successors.join(', ') || 'no nodes'}`,
+  ]
+  return joined ? { members, says } : withJoins(members, request, found, says)
+}
+
+/** Checks and describes the joins of `scale` and `replace`. */
+function withJoins(
+  plan: ScalePlan & Partial<Membership>,
+  request: MembershipRequest,
+  { nodes, hosts }: Found,
+  says: readonly string[] = [],
+): Choice | Refused {
+  const { prune } = request
+  const { leave, unlisted } = plan
+  const problem =
+    identityProblem(plan, nodes, hosts, prune) ?? joinProblem({ ...request, nodes, join: plan.join })
+  if (problem !== undefined) return badPool(problem)
+  const doubtful = doubtfulHosts(nodes, hosts)
+  const join = plan.join.filter((host) => !doubtful.includes(host))
+  const strays = `not in the inventory: ${unlisted.join(', ')}`
+  const warning =
+    doubtful.length > 0
+      ? doubtText(unlisted, doubtful)
+      : `${strays}; to remove them, add ${optionText('prune')}`
+  return {
+    members: plan,
+    says: [
+      ...says,
+      ...(join.length > 0 ? [`to join: ${join.join(', ')}`] : []),
+      ...(leave.length > 0 ? [`to leave, in this order: ${leave.join(', ')}`] : []),
+      ...(prune && unlisted.length > 0 ? [`${strays}; will be removed`] : []),
+    ],
+    warnings: [...sizeWarnings(request), ...(!prune && unlisted.length > 0 ? [warning] : [])],
+  }
+}
+
+function sizeWarnings({ pool, replicas, groups, sizes }: MembershipRequest): Problem[] {
+  if (pool === null || replicas === null) return []
+  if (replicas >= groups[pool]!.length || sizes.some(([name]) => name === pool)) return []
+  const remedy = {
+    text: 'To keep this size, set in the inventory',
+    lines: [sizesLine([...sizes, [pool, replicas]])],
+  }
+  return [{ cause: `the next ${commandText('cluster')} joins all hosts of the pool`, remedies: [remedy] }]
+}
