@@ -18,7 +18,7 @@ export const commandTable = {
   ],
   config: ['[OPTIONS]', 'show all settings and where they come from'],
   vault: ['encrypt | decrypt | view | edit | create | rekey | encrypt-string', 'encrypt files and values'],
-  doc: ['[PLAYBOOK | MODULE]...', 'list the playbooks and modules, or show the options of one'],
+  doc: ['[NAME]...', 'describe a playbook, module, role or setting, or list them'],
   schema: ['playbook | tasks | inventory | meta', 'print JSON Schemas for editors'],
   completion: ['bash | zsh | fish', 'print the completion script of a shell'],
   man: ['', 'print the man page'],

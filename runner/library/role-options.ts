@@ -1,6 +1,6 @@
 import { resolve } from 'node:path'
 import type { ArgumentOption } from '../modules/control/validate-argument-spec.js'
-import { diskFiles } from '../syntax/files.js'
+import { diskFiles, type Files } from '../syntax/files.js'
 import { toPlain } from '../syntax/read.js'
 import { parseYamlData } from '../syntax/yaml.js'
 import { rolesIn } from './find.js'
@@ -12,8 +12,31 @@ export interface DocumentedVariable {
   readonly roles: readonly string[]
 }
 
-interface SpecFile {
-  readonly argument_specs?: Record<string, { readonly options?: Record<string, ArgumentOption> }>
+/** What the argument spec of a role says about it. The options are those of all its entry points. */
+export interface DocumentedRole {
+  readonly summary: string
+  readonly options: Readonly<Record<string, ArgumentOption>>
+}
+
+interface Spec {
+  readonly short_description?: string
+  readonly options?: Record<string, ArgumentOption>
+}
+
+function specsIn(file: ReturnType<Files['read']>): Readonly<Record<string, Spec | null>> {
+  const node = file && parseYamlData(file, () => undefined)
+  return (node && (toPlain(node) as { argument_specs?: Record<string, Spec> } | null)?.argument_specs) ?? {}
+}
+
+/** Reads the documentation of the role in a directory. */
+export function documentedRole(folder: string, files: Files): DocumentedRole {
+  const names = ['argument_specs.yaml', 'argument_specs.yml', 'main.yaml', 'main.yml']
+  const specs = specsIn(names.map((name) => files.read(resolve(folder, 'meta', name))).find(Boolean))
+  const options = Object.values(specs).flatMap((spec) => Object.entries(spec?.options ?? {}))
+  return {
+    summary: specs.main?.short_description ?? '',
+    options: Object.fromEntries(options.map(([name, option]) => [name, option ?? {}])),
+  }
 }
 
 let known: ReadonlyMap<string, DocumentedVariable> | undefined
@@ -26,9 +49,8 @@ export function documentedVariables(): ReadonlyMap<string, DocumentedVariable> {
   const found = new Map<string, DocumentedVariable>()
   for (const role of rolesIn(folder, files).sort()) {
     const file = files.read(resolve(folder, role, 'meta/argument_specs.yaml'))
-    const node = file?.text.includes('type:') ? parseYamlData(file, () => undefined) : undefined
-    const specs = Object.values((node && (toPlain(node) as SpecFile).argument_specs) ?? {})
-    for (const [name, option] of specs.flatMap(({ options }) => Object.entries(options ?? {}))) {
+    const specs = file?.text.includes('type:') ? Object.values(specsIn(file)) : []
+    for (const [name, option] of specs.flatMap((spec) => Object.entries(spec?.options ?? {}))) {
       const other = found.get(name)
       // Of several declarations, the one with a context is the definition.
       const definition = other && !option.context ? other.option : option

@@ -9,6 +9,7 @@ import { loadInventory } from '../../inventory/index.js'
 import { filesBelow } from '../../inventory/vars-files.js'
 import { findProjectCode } from '../../library/find.js'
 import { shippedLibrary } from '../../library/load.js'
+import { documentedVariables } from '../../library/role-options.js'
 import { shippedFolder } from '../../library/shipped-folder.js'
 import { actionNames } from '../../playbook/read/action-names.js'
 import { journalRuns } from '../../report/journal-files.js'
@@ -22,6 +23,7 @@ import { firstOperand } from '../arguments.js'
 import { commandOptions } from '../command-options.js'
 import { commandTable } from '../command-table.js'
 import { defaultInventory } from '../default-inventory.js'
+import { docTopics } from '../doc-topics.js'
 import { argumentOf, flagRows } from '../flags/table.js'
 import { type PlaybookCommand, playbookCommand, playbookCommands } from '../playbook-commands.js'
 import { findHeader, playbookFlags, shippedPlaybooks } from '../playbook-docs.js'
@@ -199,7 +201,7 @@ function operands(words: readonly string[], context: CommandContext): Candidate[
   const list = (names: readonly string[]) => names.map((name) => [name] as const)
   if (command === 'adhoc' || command === 'unlock' || command === 'explain') return hosts(words, context)
   if (command === 'help') return [...playbookCommands(), ...list([...Object.keys(commandTable), 'options'])]
-  if (command === 'doc') return [...shippedPlaybooks(), ...list(moduleNames(context))]
+  if (command === 'doc') return [...shippedPlaybooks(), ...list(docNames(context))]
   if (command === 'schema') return list(schemaNames)
   if (command === 'completion') return list(Object.keys(scripts))
   if (command === 'vault') return words.length === 2 ? list(commandTable.vault[0].split(' | ')) : []
@@ -301,4 +303,9 @@ function orEmpty<T = Candidate>(find: () => T[]): T[] {
   } catch {
     return []
   }
+}
+
+function docNames(context: Parameters<typeof moduleNames>[0]): string[] {
+  const settings = [...documentedVariables()].flatMap(([name, { roles }]) => [name, ...roles])
+  return [...new Set([...moduleNames(context), ...settings, ...docTopics.keys()])]
 }

@@ -88,7 +88,7 @@ export async function explainCommand(argv: readonly string[], context: CommandCo
   return exitCodes.ok
 }
 
-/** Formats an entry of docs/errors.md as plain text. */
+/** Formats the documentation of a code as plain text. */
 function explainCode({ meaning, solution, files, options, prints }: CodeDoc): string {
   const text = `${meaning}\n${solution}`.replace(/\[([^\]]+)\]\(([^)]+)\)/g, '$1 (docs/$2)')
   const example = Object.entries(files).map(

@@ -144,8 +144,16 @@ function documentedArguments(module: AnyModule): {
   }
 }
 
+const width = 80
+
+/** Renders a name, and its description indented below it. */
+export const docEntry = (name: string, description: string): string[] => [
+  `  ${name}`,
+  ...wrap(description, width - 6).map((line) => `      ${line}`),
+]
+
 /** Renders a module's documentation for the terminal. */
-export function docText(module: AnyModule, width = 80): string {
+export function docText(module: AnyModule, aliases: readonly string[] = []): string {
   const { name, doc } = module
   const { rows: described, ignored } = documentedArguments(module)
   const rows = described.map((row) => {
@@ -154,15 +162,11 @@ export function docText(module: AnyModule, width = 80): string {
       ...(row.required ? ['required'] : []),
       ...(row.default ? [`default ${row.default}`] : []),
     ]
-    return [
-      `  ${row.name}  (${notes.join(', ')})`,
-      ...wrap(row.description, width - 6).map((line) => `      ${line}`),
-    ]
+    return docEntry(`${row.name}  (${notes.join(', ')})`, row.description)
   })
-  const unsupported = Object.entries(unsupportedArguments[name] ?? {}).map(([argument, reason]) => [
-    `  ${argument}`,
-    ...wrap(reason, width - 6).map((line) => `      ${line}`),
-  ])
+  const unsupported = Object.entries(unsupportedArguments[name] ?? {}).map(([argument, reason]) =>
+    docEntry(argument, reason),
+  )
   const freeFormNote = module.freeForm
     ? [`The short form \`${name}: text\` sets ${module.freeForm}.`, '']
     : []
@@ -170,6 +174,7 @@ export function docText(module: AnyModule, width = 80): string {
     `${name}: ${doc.summary}`,
     '',
     ...(doc.description ? [...wrap(doc.description, width), ''] : []),
+    ...(aliases.length > 0 ? [`Other names: ${aliases.join(', ')}.`, ''] : []),
     ...freeFormNote,
     ...(rows.length > 0 ? ['arguments:', ...rows.flat(), ''] : ['This module has no arguments.', '']),
     ...(ignored.length > 0
@@ -200,43 +205,4 @@ function wrap(body: string, width: number): string[] {
     else lines.push(word)
   }
   return lines
-}
-
-/** Renders the Ansible arguments that the module does not support, grouped by reason. */
-function unsupportedNotes(module: string): string[] {
-  const byReason = new Map<string, string[]>()
-  for (const [argument, reason] of Object.entries(unsupportedArguments[module] ?? {}))
-    byReason.set(reason, [...(byReason.get(reason) ?? []), `\`${argument}\``])
-  if (byReason.size === 0) return []
-  const rows = [...byReason].map(([reason, names]) => `- ${names.join(', ')}: ${reason}`)
-  return [`Not supported, unlike in Ansible:\n\n${rows.join('\n')}`]
-}
-
-/** Renders a module's documentation as a Markdown section. */
-export function docMarkdown(module: AnyModule, aliases: readonly string[] = []): string {
-  const { name, doc } = module
-  const cell = (value: string) => value.replaceAll('|', '\\|').replaceAll('\n', ' ')
-  const { rows: described, ignored } = documentedArguments(module)
-  const rows = described.map((row) => {
-    const fallback = row.required ? 'required' : row.default ? `\`${row.default}\`` : ''
-    return `| \`${row.name}\` | ${cell(row.type)} | ${cell(fallback)} | ${cell(row.description)} |`
-  })
-  const table = ['| argument | type | default | description |', '|---|---|---|---|', ...rows]
-  const aliasNote =
-    aliases.length > 0
-      ? `Alias${aliases.length > 1 ? 'es' : ''}: ${aliases.map((alias) => `\`${alias}\``).join(', ')}.`
-      : ''
-  const freeFormNote = module.freeForm ? `The short form \`${name}: text\` sets \`${module.freeForm}\`.` : ''
-  const parts = [
-    `## ${name}`,
-    `${doc.summary}.`,
-    ...[doc.description ?? '', aliasNote, freeFormNote].filter((part) => part !== ''),
-    rows.length > 0 ? table.join('\n') : 'This module has no arguments.',
-    ...(ignored.length > 0
-      ? [`Accepted without effect: ${ignored.map((one) => `\`${one}\``).join(', ')}.`]
-      : []),
-    ...unsupportedNotes(name),
-    ...doc.examples.map((example) => `\`\`\`yaml\n${example.trimEnd()}\n\`\`\``),
-  ]
-  return `${parts.join('\n\n')}\n`
 }

@@ -105,7 +105,7 @@ export type OwnChange<C = undefined> = Change<C, any>
 /** The fields of a registered result, such as `rc`, `stdout` or `stat`. The engine sets `changed` and `failed`. */
 export type ResultFields = Readonly<Record<string, unknown>>
 
-/** A module's user documentation, shown by `tsplay doc NAME` and in docs/modules. */
+/** A module's user documentation, shown by `tsplay doc NAME`. */
 export interface ModuleDoc {
   readonly summary: string
   readonly description?: string

@@ -1,10 +1,11 @@
 import { execFileSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { optionTable } from '../../../runner/app/options/option-table.js'
 import { runApp } from '../../../runner/app/run.js'
+import { docTopics } from '../../../runner/cli/doc-topics.js'
 import { parseOptions } from '../../../runner/cli/parse-options.js'
 import { isRecording, Recording } from '../../support/ansible/recording.js'
 import { temporaryFolder } from '../../support/playbook.js'
@@ -31,21 +32,17 @@ const vocabulary = recording.answer('all', '')
 /** Internal attribute names that never appear in a playbook: ansible-core stores `async` as async_val, `with_…` as loop_with. */
 const internal = ['async_val', 'loop_with', 'vars_val']
 
-const docs = join(import.meta.dirname, '../../../docs')
-const page = readFileSync(join(docs, 'keywords.md'), 'utf8')
-const rows = page
-  .split('\n')
-  .flatMap((line) => (line.startsWith('| ') ? [line.slice(2, -2).split(' | ')] : []))
-const nameOf = (cell = ''): string => cell.replaceAll('`', '')
-const refused = rows.filter((row) => row.length === 2).map(([name]) => nameOf(name))
-/** The supported keywords. The third column lists where each one is allowed. */
-const supported = rows.flatMap(([name, , where]) =>
-  where === undefined ? [] : [{ name: nameOf(name), places: where.split(', ') }],
-)
+const [ofSupported = '', ofRefused = ''] = docTopics.get('keywords')!.text().split('\n\n')
+const refused = [...ofRefused.matchAll(/^ {2}(\w+)$/gm)].map(([, name]) => name!)
+/** The supported keywords, each with the places where it is allowed. */
+const supported = [...ofSupported.matchAll(/^ {2}(\w+) {2}\((.*)\)$/gm)].map(([, name, where]) => ({
+  name: name!,
+  places: where!.split(', '),
+}))
 const supportedIn = (place: string) =>
   supported.filter(({ places }) => places.includes(place)).map(({ name }) => name)
 
-describe('docs/keywords.md', () => {
+describe('tsplay doc keywords', () => {
   it('lists every ansible-core keyword in every context as supported or rejected', () => {
     expect(Object.keys(vocabulary.keywords).length).toBe(7)
     const all = supported.map(({ name }) => name)

@@ -19,7 +19,7 @@ export const diffMask = z
   .default([])
   .describe(
     'Regular expressions of JavaScript for secrets in the old and the new text. `--diff` shows each match as `***`. ' +
-      '`^` and `$` match at each line, and case is ignored. `[:secrets:]` stands for [the usual secrets](../inventory.md#secrets-in-output).',
+      '`^` and `$` match at each line, and case is ignored. `[:secrets:]` stands for the usual secrets (docs/inventory.md#secrets-in-output).',
   )
 
 /** Returns the change with all pattern matches masked in its diffs. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
 import { runDoc } from '../../../../runner/cli/commands/doc.js'
-import { argumentsOf, docMarkdown, docText } from '../../../../runner/modules/kit/doc.js'
+import { argumentsOf, docText } from '../../../../runner/modules/kit/doc.js'
 import type { AnyModule } from '../../../../runner/modules/kit/module.js'
 import { unsupportedArguments } from '../../../../runner/modules/kit/unsupported-arguments.js'
 import { metaActions } from '../../../../runner/playbook/plays.js'
@@ -49,11 +49,11 @@ test('documents the fields of a mapping argument', async () => {
   expect(page).toContain(
     '  drain.timeout  (number, default 300)\n      Time limit for the eviction of all pods, in seconds.',
   )
-  expect(docMarkdown(findModule('k8s_node')!)).toContain('| `drain.force` | boolean | `false` |')
+  expect(page).toContain('  drain.force  (boolean, default false)')
 })
 
 test('every alias refers to an existing argument, and shadows none', () => {
-  expect(docMarkdown(findModule('ufw')!)).toContain('Source address or network. Aliases: `src`, `from`.')
+  expect(docText(findModule('ufw')!)).toContain('Source address or network. Aliases: `src`, `from`.')
   for (const module of Object.values(modules)) {
     const names = argumentsOf(module).map(({ name }) => name)
     for (const [alias, name] of Object.entries(module.aliases ?? {})) {
@@ -92,8 +92,7 @@ test('lists unsupported Ansible arguments with their alternatives', async () => 
   expect(await docOutput('apt')).toContain(
     'accepted, but without effect:\n  force_apt_get, auto_install_module_deps',
   )
-  const page = docMarkdown(findModule('file')!)
-  expect(page).toContain('- `attributes`, `attr`: use `command: chattr`')
+  expect(await docOutput('file')).toContain('  attr\n      use `command: chattr`')
   for (const [name, refused] of Object.entries(unsupportedArguments)) {
     const module = findModule(name)!
     const known = argumentsOf(module).map((row) => row.name)
@@ -120,5 +119,4 @@ test.each(Object.values(modules))('$name: every example uses only known argument
     else if (given !== null) expect(module.freeForm).toBeDefined()
   }
   expect(docText(module)).toContain(module.doc.summary)
-  expect(docMarkdown(module)).toContain(`## ${module.name}`)
 })
