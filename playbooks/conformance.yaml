@@ -2,7 +2,7 @@
 - description: |
     Runs the node conformance test of Kubernetes.
     The hosts must not be in a cluster.
-    It fetches the results and cleans up. The hosts need Docker, crictl and a kubelet: see roles/node_conformance/README.md.
+    It fetches the results and cleans up. The hosts need Docker, crictl and a kubelet: see docs/hosts.md.
   tsplay_version: 0.9.0-dev
   listed: { Single steps and special clusters: 55 }
   examples:

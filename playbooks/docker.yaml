@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - description: |
     Creates, resizes or removes a k3s cluster in Docker.
-    The inventory is one Docker host, such as -i localhost, for this machine. roles/k3s_docker/README.md has more options.
+    The inventory is one Docker host, such as -i localhost, for this machine. tsplay doc k3s_docker lists more options.
   tsplay_version: 0.9.0-dev
   listed: { Single steps and special clusters: 56 }
   examples:

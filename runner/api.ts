@@ -48,7 +48,7 @@ export interface RunOptions {
 
 /** The result of a run. */
 export interface RunResult {
-  /** 0 on success; see docs/exit-codes.md. */
+  /** 0 on success; see docs/errors.md#exit-codes. */
   readonly exitCode: ExitCode
   /** The recap, by host. */
   readonly stats: Readonly<Record<string, HostStats>>

@@ -1,4 +1,4 @@
-/** The documentation of a code, used for docs/errors.md and `tsplay explain CODE`. A test runs each example. */
+/** The documentation of a code, which `tsplay explain CODE` prints. A test runs each example. */
 export interface CodeDoc {
   /** The problem, in one or two sentences. */
   readonly meaning: string
@@ -41,14 +41,14 @@ export const diagnosticCodes = {
     meaning:
       'A part of a file does not have the form that it needs: something is missing, is there twice, or is text where a list is expected.',
     solution:
-      'The message says what is expected at this place. [Keywords](keywords.md) describes the form of each.',
+      'The message says what is expected at this place. `tsplay doc keywords` describes each keyword.',
     files: { 'site.yaml': '- hosts: all\n  tasks:\n    - ping:\n      debug: { msg: a }\n' },
     prints: "site.yaml:4:7: error: a task has one module, this one has two: 'ping' and 'debug' [structure]",
   },
   'unknown-key': {
     meaning: 'A play, block or other mapping has a key that tsplay does not know.',
     solution:
-      'Correct the name, or move the key to the place where it belongs. [Keywords](keywords.md) lists them.',
+      'Correct the name, or move the key to the place where it belongs. `tsplay doc keywords` lists them.',
     files: { 'site.yaml': '- hosts: all\n  task:\n    - ping:\n' },
     prints: "site.yaml:2:3: error: unknown key 'task' in a play [unknown-key]",
   },
@@ -141,7 +141,7 @@ export const diagnosticCodes = {
     meaning:
       'A variable of the inventory or of `-e` has no effect: nothing uses it, and its name is almost that of an option of the playbook or of a role. In `-e` of a playbook that declares its options, as the shipped ones do, this is an error. So it is in a command that configures a cluster.',
     solution:
-      'Correct the name. [Variables](variables.md) lists those of all roles. If the variable is your own, list it in `tsplay_own_names`.',
+      'Correct the name. `tsplay doc settings` lists those of all roles. If the variable is your own, list it in `tsplay_own_names`.',
     files: {
       'inventory.yaml': 'all:\n  hosts: { web: }\n  vars: { k3s_versoin: v1.37.2+k3s1 }\n',
       'site.yaml': '- hosts: all\n  roles: [k3s_server]\n',
@@ -150,7 +150,7 @@ export const diagnosticCodes = {
   },
   'no-effect': {
     meaning:
-      'A line of the inventory does not do what it seems to do. [Checks of the inventory](settings-reference.md#checks-of-the-inventory) lists the cases.',
+      'A line of the inventory does not do what it seems to do. [Checks of the inventory](configure.md#checks-of-the-inventory) lists the cases.',
     solution: 'Follow the hint, or delete the line. If the name is your own, list it in `tsplay_own_names`.',
     files: {
       'inventory.yaml': 'server:\n  hosts: { web: }\n  vars: { node_labels: { disk: ssd } }\n',

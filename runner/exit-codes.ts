@@ -1,4 +1,4 @@
-/** The exit codes of `tsplay`. docs/exit-codes.md and the end of `tsplay --help` are generated from them. */
+/** The exit codes of `tsplay`. docs/errors.md and the end of `tsplay help options` are generated from them. */
 export const exitCodes = {
   ok: 0,
   badInput: 1,

@@ -1,4 +1,4 @@
-/** The names by which playbooks and the engine steer each other. docs/apply-reference.md describes them. */
+/** The names by which playbooks and the engine steer each other. docs/role-code.md#plans-of-your-own-playbooks has the public ones. */
 
 /** The variables that the engine gives to a run. */
 export const engineVariables = {

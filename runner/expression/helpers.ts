@@ -22,7 +22,7 @@ export interface Helper {
   readonly call: (...args: never[]) => unknown
 }
 
-/** All helpers, as listed by `tsplay doc` and docs/expressions.md. Register new helpers here. */
+/** All helpers, as listed by `tsplay doc helpers`. Register new helpers here. */
 export const helpers: readonly Helper[] = [
   { name: 'b64encode', signature: 'b64encode(text)', doc: 'Encode text as base64 (UTF-8).', call: b64encode },
   { name: 'b64decode', signature: 'b64decode(text)', doc: 'Decode base64 to text (UTF-8).', call: b64decode },

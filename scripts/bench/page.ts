@@ -14,7 +14,7 @@ export function replaceBetween(text: string, name: string, body: string): string
 
 /** Writes the section of a benchmark, with a description of the machine. */
 export function writeSection(name: string, body: string): void {
-  write('docs/benchmarks.md', name, `\nMeasured on ${machine()}.\n\n${body.trim()}\n`)
+  write('docs/contributing/benchmarks.md', name, `\nMeasured on ${machine()}.\n\n${body.trim()}\n`)
 }
 
 /** Writes a measured value between its markers in the README. */

@@ -1,25 +1,24 @@
-import { type CodeDoc, diagnosticCodes } from '../../runner/diagnostic-codes.js'
+import { diagnosticCodes } from '../../runner/diagnostic-codes.js'
+import { exitMeanings, exitPrecedence } from '../../runner/exit-codes.js'
 import { problemsSection } from './problem-codes.js'
 
 /** Renders docs/errors.md. */
 export function errorsPage(): string {
-  const codes = Object.entries<CodeDoc>(diagnosticCodes).sort(([a], [b]) => a.localeCompare(b))
-  return `# Errors and warnings
+  const codes = Object.keys(diagnosticCodes).sort()
+  return `# Errors and exit codes
 
-tsplay checks all files before it contacts a host. Each error and warning ends with a code:
-\`\`\`
-site.yaml:3:25: error: nothing defines the variable 'colour' [undefined-variable]
-\`\`\`
-\`tsplay explain CODE\` prints the entry of this page. With \`--output jsonl\`, the code, position, message and hint are the fields of
-\`diagnostic\` in a line of type \`message\`. For later errors, see [Problems of a run](#problems-of-a-run) and [Troubleshoot](troubleshoot.md).
+## Exit codes
+${Object.entries(exitMeanings)
+  .map(([code, meaning]) => `- ${code}: ${meaning}\n`)
+  .join('')}
+If several apply, the first of ${exitPrecedence.join(', ')} is used. If standard output or a report cannot be written, the run continues, and exits with 2.
+A closed pipe, as with \`| head\`, is not a failure.
 
-${codes.map(([code, doc]) => entry(code, doc)).join('\n')}
+## Errors in files
+tsplay checks the files before it contacts a host. Each error and warning ends with a code, which \`tsplay explain CODE\` explains with an example:
+${codes.map((code) => `\`${code}\``).join(', ')}.
+
+With \`--output jsonl\`, the code, position, message and hint are the fields of \`diagnostic\` in a line of type \`message\`.
+
 ${problemsSection()}`
-}
-
-function entry(code: string, { meaning, solution, files, options, prints }: CodeDoc): string {
-  const examples = Object.entries(files).map(
-    ([name, text]) => `\`\`\`${name.split('.').at(-1)}\n# ${name}\n${text}\`\`\`\n`,
-  )
-  return `## ${code}\n${meaning}\n\n${solution}\n\n${examples.join('')}${options ? `With \`${options}\`:\n` : ''}\`\`\`\n${prints}\n\`\`\`\n`
 }

@@ -20,12 +20,10 @@ const connectionCodes: Catalogue<`connect-${ConnectErrorCode}`> = {
   'connect-unreachable': ['No route leads to the host.', 'Check the address and the network.'],
 }
 
-const table = (codes: Catalogue): string =>
-  [
-    '| Code | Meaning | Remedy |',
-    '|---|---|---|',
-    ...Object.entries(codes).map(([code, texts]) => `| \`${code}\` | ${texts.join(' | ')} |`),
-  ].join('\n')
+const list = (codes: Catalogue): string =>
+  Object.entries(codes)
+    .map(([code, texts]) => `- \`${code}\`: ${texts.join(' ')}`)
+    .join('\n')
 
 /** Renders the last section of docs/errors.md. */
 export const problemsSection = (): string => `## Problems of a run
@@ -38,14 +36,14 @@ Each refusal and foreseen failure of a cluster command has a stable code. Script
 An unforeseen failure, such as that of a program on a host, has no \`problems\`. In your own tasks, set \`code\` of \`fail\` or \`assert\`.
 
 ### Refusals that an option overrides
-${table(consentCodes)}
+${list(consentCodes)}
 
 ### Other problems
-${table(problemCodes)}
+${list(problemCodes)}
 
 ### Warnings
-${table(warningCodes)}
+${list(warningCodes)}
 
 ### Connections
-${table(connectionCodes)}
+${list(connectionCodes)}
 `

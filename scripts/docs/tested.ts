@@ -6,7 +6,7 @@ export function testedPage(): string {
   const rows = Object.entries(registry).map(
     ([name, { tested, untested }]) => `| \`${name}\` | ${tested} | ${untested} |\n`,
   )
-  return readFileSync(new URL('../../docs/tested.md', import.meta.url), 'utf8').replace(
+  return readFileSync(new URL('../../docs/contributing/coverage.md', import.meta.url), 'utf8').replace(
     /(?<=<!-- scenarios -->\n).*(?=<!-- \/scenarios -->)/s,
     () => `| scenario | tested | not tested |\n|---|---|---|\n${rows.join('')}`,
   )

@@ -1,48 +1,39 @@
 import { documentedVariables } from '../../runner/library/role-options.js'
-import { layerDocs } from '../../runner/vars/layers.js'
-import { magicVariables } from '../../runner/vars/magic.js'
-import { typeOf } from './roles.js'
 
-/** Renders docs/variables.md: precedence, the variables that tsplay sets, and an index of all role variables. */
+/** The sections of the index. A setting is in the first one whose pattern matches its name. */
+const subjects = [
+  ['Backups', /backup|snapshot(?!ter)|^(keep|sqlite|with_tls)$/],
+  ['Manifests and charts', /manifests$|charts|addons|namespaces|traefik/],
+  ['Firewalls', /firewall/],
+  [
+    'Container runtimes',
+    /runtime|container|cgroup_|_packages$(?<!node_prep_packages)|regist(ry|ries)|pause|snapshotter/,
+  ],
+  ['Hosts', /^(preflight|node_prep|conformance)_/],
+  ['Clusters for tests', /^k3s_(docker|rootless)_/],
+  [
+    'Both distributions',
+    /^(cluster_|api_|kubeconfig|airgap_dir|distribution|extra_\w+_envs)|_group$(?<!etcd_group)/,
+  ],
+  ['kubeadm', /^kubeadm_/],
+  ['k3s', /^(k3s|extra|server|agent|systemd)_|^(token|user_kubectl|use_external_database)$/],
+  ['Options of single commands', /./],
+] as const
+
+/** Renders docs/variables.md, the index of the settings of all roles. */
 export function variablesPage(): string {
-  const layers = Object.entries(layerDocs).map(([, meaning], index) => `| ${index + 1} | ${meaning} |`)
-  const magic = Object.entries(magicVariables).map(([name, meaning]) => `| \`${name}\` | ${meaning} |`)
-  const rows = [...documentedVariables()]
-    .map(([name, { option, roles }]) => {
-      const links = roles.map((role) => `[${role}](../roles/${role}/README.md)`)
-      const place = String(option.context?.place ?? '')
-      return `| \`${name}\` | ${typeOf(option)} | ${place} | ${firstSentence(option.description)} | ${links.join(', ')} |`
-    })
-    .toSorted()
-  return `# Variables
+  const names = [...documentedVariables().keys()].sort()
+  const sections = subjects.map((subject) => {
+    const listed = names.filter((name) => subjects.find(([, pattern]) => pattern.test(name)) === subject)
+    return `## ${subject[0]}\n${listed.map((name) => `\`${name}\``).join(', ')}\n`
+  })
+  return `# Settings
 
-\`tsplay explain -i inventory.yaml HOST VARIABLE\` prints the value of a variable, the file and line that set it, and the definitions that it overrides.
-\`npm run docs\` writes this page.
+These are the variables of the shipped roles. Set them in the inventory or with \`-e\`.
 
-## Precedence
-As in Ansible: of two definitions, the one with the higher number wins.
+- \`tsplay doc SETTING\` prints the meaning, type and default of one, and \`tsplay doc ROLE\` those of a role. \`tsplay doc settings\` summarizes all.
+- \`tsplay doc variables\` prints the precedence, which is that of Ansible, and the variables that tsplay sets.
+- \`tsplay explain HOST VARIABLE\` shows a value, and where it comes from.
 
-| | source |
-|---|---|
-${layers.join('\n')}
-
-## Set by tsplay
-No other definition replaces these.
-
-| variable | meaning |
-|---|---|
-${magic.join('\n')}
-
-## Variables of the roles
-Set them in the inventory or with \`-e\`. The README of the role has the default. A variable with a place has no effect elsewhere.
-
-| variable | type | place | meaning | role |
-|---|---|---|---|---|
-${rows.join('\n')}
-`
-}
-
-function firstSentence(description: string | readonly string[] | undefined): string {
-  const text = [description ?? ''].flat().join(' ').replace(/\s+/g, ' ').replaceAll('|', '\\|')
-  return /^.*?\.(?=\s|$)/.exec(text)?.[0] ?? text
+${sections.join('\n')}`
 }

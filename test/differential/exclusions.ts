@@ -4,7 +4,7 @@ import type { Effects, Project } from './project.js'
 type ExclusionPredicate = (project: Project, ansible: Effects, tsplay: Effects) => boolean
 
 /**
- * Known differences that are allowed in generated projects. Each key is the first cell of a row in docs/ansible-differences.md.
+ * Known differences that are allowed in generated projects. Each key is the first cell of a row in docs/ansible-differences.md or docs/contributing/corner-cases.md.
  * The generator avoids the other known differences: it sets `changed_when` on `add_host` and `group_by`, and gathers no facts.
  */
 export const exclusions: Readonly<Record<string, ExclusionPredicate>> = {

@@ -12,7 +12,7 @@ export type Need = keyof typeof needs
 
 export interface Entry {
   readonly needs: readonly Need[]
-  /** The cells of docs/tested.md. */
+  /** The cells of docs/contributing/coverage.md. */
   readonly tested: string
   readonly untested: string
 }
@@ -27,7 +27,7 @@ const network = entry('network')
 const earlier =
   'three servers of the last release: a run without a restart, its backup, a changed setting, a scale-down with a volume, the replacement of a server, a new agent, its backup on empty servers'
 
-/** All scenarios with real clusters. `test:real`, `test:all`, the nightly workflow and docs/tested.md read this list. */
+/** All scenarios with real clusters. `test:real`, `test:all`, the nightly workflow and docs/contributing/coverage.md read this list. */
 export const registry = {
   'k3s-single': k3s(
     'one server: verify, stopped nodes, the rollback of wrong flags, a damaged SQLite file, scale, drains, a local volume, a reinstalled host, an application that loses its machine and its volume, a new host name, backup, a new token, upgrade, restores, reset',

@@ -67,7 +67,7 @@ const task = [
   'with_together',
 ]
 
-/** The supported keywords for each place (see docs/keywords.md). */
+/** The supported keywords for each place, as listed by `tsplay doc keywords`. */
 export const supported: Readonly<Record<KeywordContext, ReadonlySet<string>>> = {
   play: new Set([
     ...commonKeywords,

@@ -64,7 +64,7 @@ const withoutAttributes = (entry: string): string => entry.replace(/^(file|direc
 /** Whether the states differ only in modes and owners. */
 const differInAttributes = (finding: Finding): boolean => areAlikeAfter(finding, withoutAttributes)
 
-/** Known differences. Each key is the first cell of a row in docs/ansible-differences.md. */
+/** Known differences. Each key is the first cell of a row in docs/ansible-differences.md or docs/contributing/corner-cases.md. */
 export const exclusions: Readonly<Record<string, Predicate>> = {
   'check mode of `uri`, `unarchive`, `command` and `shell`': ({ phase, kind, module, expected, actual }) =>
     phase === 'check' &&

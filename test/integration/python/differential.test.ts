@@ -60,5 +60,7 @@ it('the matrix has values for each keyword', () => {
 })
 
 it.each(Object.keys({ ...exclusions, ...moduleExclusions }))('the difference "%s" is documented', (name) => {
-  expect(read('docs/ansible-differences.md')).toContain(`\n| ${name} |`)
+  expect(read('docs/ansible-differences.md') + read('docs/contributing/corner-cases.md')).toContain(
+    `\n| ${name} |`,
+  )
 })

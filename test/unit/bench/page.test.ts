@@ -14,7 +14,7 @@ describe('replaceBetween', () => {
     expect(() => replaceBetween(page, 'b', 'new')).toThrow("no place 'b'"))
 
   const sections = ['mix', 'commands', 'second-run', 'scale', 'fleet']
-  const places = sections.map((name) => ['docs/benchmarks.md', name] as const)
+  const places = sections.map((name) => ['docs/contributing/benchmarks.md', name] as const)
   const figures = ['second-run', 'mix'].map((name) => ['README.md', name] as const)
   it.each([...places, ...figures])('%s has markers for %s', (file, name) => {
     const text = readFileSync(new URL(`../../../${file}`, import.meta.url), 'utf8')

@@ -65,7 +65,7 @@ it('tsplay explain CODE prints the documentation for the code', async () => {
   expect(await explainCommand(['unknown-key'], { stdout: stream, stderr: stream, cwd: '/' })).toBe(0)
   const { meaning, prints } = diagnosticCodes['unknown-key']
   expect(parts.join('')).toBe(`${meaning}
-Correct the name, or move the key to the place where it belongs. Keywords (docs/keywords.md) lists them.
+Correct the name, or move the key to the place where it belongs. \`tsplay doc keywords\` lists them.
 
 site.yaml:
   - hosts: all

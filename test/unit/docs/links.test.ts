@@ -1,6 +1,7 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { expect, it } from 'vitest'
+import { type CodeDoc, diagnosticCodes } from '../../../runner/diagnostic-codes.js'
 
 const root = resolve(import.meta.dirname, '../../..')
 const listFiles = (folder: string) =>
@@ -22,15 +23,35 @@ function anchorsOf(path: string): string[] {
   )
 }
 
+function isBroken(link: string, page: string): boolean {
+  if (/^[a-z]+:/.test(link)) return false
+  const [path = '', anchor] = link.split('#')
+  const target = path === '' ? join(root, page) : resolve(root, dirname(page), path)
+  if (!existsSync(target)) return true
+  return anchor !== undefined && !anchorsOf(target).includes(anchor)
+}
+
+const linksIn = (text: string): string[] => [...text.matchAll(/\]\(([^)\s]+)\)/g)].map(([, link]) => link!)
+
 it.each(pages)('links in %s point to existing files and headings', (page) => {
   const text = readFileSync(join(root, page), 'utf8').replaceAll(/^```[\s\S]*?^```$/gm, '')
-  const links = [...text.matchAll(/\]\(([^)\s]+)\)/g)].map(([, link]) => link!)
-  const broken = links.filter((link) => {
-    if (/^[a-z]+:/.test(link)) return false
-    const [path = '', anchor] = link.split('#')
-    const target = path === '' ? join(root, page) : resolve(root, dirname(page), path)
-    if (!existsSync(target)) return true
-    return anchor !== undefined && !anchorsOf(target).includes(anchor)
-  })
-  expect(broken).toEqual([])
+  expect(linksIn(text).filter((link) => isBroken(link, page))).toEqual([])
+})
+
+it('the links of tsplay explain point to existing pages and headings', () => {
+  const links = Object.values<CodeDoc>(diagnosticCodes).flatMap((doc) => linksIn(doc.meaning + doc.solution))
+  expect(links.length).toBeGreaterThan(5)
+  expect(links.filter((link) => isBroken(link, 'docs/errors.md'))).toEqual([])
+})
+
+it('the pages that messages, comments and tests name exist', () => {
+  const mentions = ['runner', 'roles', 'playbooks', 'inventories', 'scripts', 'test']
+    .flatMap(listFiles)
+    .filter((path) => /\.(?:ts|ya?ml|sh|ejs|py)$/.test(path) && statSync(join(root, path)).isFile())
+    .flatMap((path) => {
+      const links = readFileSync(join(root, path), 'utf8').match(/\b(?:docs|roles)\/[\w/-]+\.md(?:#[\w-]+)?/g)
+      return (links ?? []).map((link) => ({ path, link }))
+    })
+  expect(mentions.length).toBeGreaterThan(30)
+  expect(mentions.filter(({ link }) => isBroken(link, 'README.md'))).toEqual([])
 })

@@ -1,7 +1,22 @@
-import { readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { pages } from '../../../scripts/docs.js'
 
+const root = new URL('../../../', import.meta.url)
+const read = (path: string): string => readFileSync(new URL(path, root), 'utf8')
+
 it.each(Object.keys(pages))('%s is up to date (npm run docs)', (path) => {
-  expect(readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8')).toBe(pages[path]!())
+  expect(read(path)).toBe(pages[path]!())
+})
+
+const manual = readdirSync(new URL('docs', root)).filter((name) => name.endsWith('.md'))
+
+it('the README and the manual have at most 46,000 words', () => {
+  const text = ['README.md', ...manual.map((name) => `docs/${name}`)].map(read).join('\n')
+  expect(text.match(/\S+/g)!.length).toBeLessThanOrEqual(46_000)
+})
+
+it('the contents of the manual link to each page', () => {
+  const contents = read('docs/README.md')
+  expect(manual.filter((name) => name !== 'README.md' && !contents.includes(`](${name})`))).toEqual([])
 })

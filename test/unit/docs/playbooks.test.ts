@@ -4,18 +4,22 @@ import { parse } from 'yaml'
 import { optionTable } from '../../../runner/app/options/option-table.js'
 import { playbookCommand } from '../../../runner/cli/playbook-commands.js'
 import { type ArgumentOption, checkOption } from '../../../runner/modules/control/validate-argument-spec.js'
+import { playbookVariables } from '../../../runner/run-names.js'
 import { optionsOf, shippedRoles } from '../../../scripts/docs/roles.js'
 
 const repoRoot = new URL('../../../', import.meta.url)
 const read = (path: string): string => readFileSync(new URL(path, repoRoot), 'utf8')
 const playbooks = readdirSync(new URL('playbooks/', repoRoot)).filter((name) => name.endsWith('.yaml'))
 const roles = shippedRoles()
-const commands = read('docs/cluster-commands.md')
+const commands = read('docs/commands.md')
 const sources = read('docs/contributing/sources.md')
-const settings = read('docs/configure.md') + read('docs/settings-reference.md')
-const guides = ['apply', 'plan', 'configure', 'objects', 'operate', 'troubleshoot', 'kubeadm', 'networks']
-  .map((name) => read(`docs/${name}.md`))
-  .join('')
+const pagesOf = (names: string): string =>
+  names
+    .split(' ')
+    .map((name) => read(`docs/${name}.md`))
+    .join('')
+const settings = pagesOf('configure hosts networks firewall scale upgrade')
+const guides = settings + pagesOf('operate apply plan objects backup recover troubleshoot kubeadm')
 
 const options = new Map<string, ArgumentOption>(
   roles.flatMap((role) =>
@@ -25,13 +29,12 @@ const options = new Map<string, ArgumentOption>(
   ),
 )
 
-it('docs/cluster-commands.md documents exactly the shipped playbooks, each once and with a command', () => {
-  const documented = [...commands.matchAll(/^### (.+)$/gm)].map(([, name]) => `${name}.yaml`)
-  expect(documented.toSorted()).toEqual(playbooks.toSorted())
-  for (const section of commands.split(/^### /m).slice(1))
-    expect(section).toMatch(new RegExp(`^tsplay (-i \\S+ )?${section.split('\n')[0]}\\b`, 'm'))
-  for (const [, name] of commands.matchAll(/^tsplay (?:-i \S+ )?([a-z-]+)(?: -|\.yaml|$)/gm))
-    expect([...playbooks, 'plan.yaml']).toContain(`${name}.yaml`)
+it('docs/commands.md lists each shipped playbook once, and links to a page that shows it', () => {
+  const rows = [...commands.matchAll(/^\| \[.*\]\(([\w.]+).*\) \| (.*) \|$/gm)]
+  const listed = rows.flatMap(([, page, names]) => names!.match(/[a-z-]+/g)!.map((name) => ({ page, name })))
+  const ofPlaybooks = listed.filter(({ name }) => !['init', 'plan'].includes(name))
+  expect(ofPlaybooks.map(({ name }) => `${name}.yaml`).toSorted()).toEqual(playbooks.toSorted())
+  expect(ofPlaybooks.filter(({ page, name }) => !read(`docs/${page}`).includes(`tsplay ${name}`))).toEqual([])
 })
 
 it('docs/commands.md lists the commands that ask', () => {
@@ -75,7 +78,7 @@ it('the pages on settings refer only to existing playbooks, roles and variables'
 })
 
 it('the guides use only flags that their commands have, and no -e in their place', () => {
-  const text = guides + commands + ['README.md', 'docs/tutorial.md', 'docs/access.md'].map(read).join('')
+  const text = guides + commands + read('README.md') + pagesOf('tutorial access adopt')
   const uses = [...text.matchAll(/\btsplay ([a-z-]+) ([^`\n#]*)/g)].flatMap(([line, name, words]) => {
     const command = playbookCommand(name!)
     if (!command) return []
@@ -101,7 +104,7 @@ function variablesIn(example: Readonly<Record<string, unknown>>): [string, unkno
 
 it('examples in the guides have values that the roles accept', () => {
   const examples = [...guides.matchAll(/^```yaml\n([\s\S]*?)^```$/gm)].map(([, text]) => parse(text!))
-  const variables = examples.flatMap(variablesIn)
+  const variables = examples.flatMap(variablesIn).filter(([name]) => name !== playbookVariables.ownNames)
   expect(variables.length).toBeGreaterThan(20)
   const problems = variables.flatMap(([name, value]) => {
     const option = options.get(name)

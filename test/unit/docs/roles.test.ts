@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { playbookCommand } from '../../../runner/cli/playbook-commands.js'
-import { rolePages, shippedRoles } from '../../../scripts/docs/roles.js'
+import { shippedRoles } from '../../../scripts/docs/roles.js'
 
 const repoRoot = new URL('../../../', import.meta.url)
 const roles = shippedRoles()
@@ -21,10 +21,6 @@ const runsPlaybook = (lines: string): boolean =>
 describe.each(roles)('the README of %s', (role) => {
   const path = `roles/${role}/README.md`
   const text = readFileSync(new URL(path, repoRoot), 'utf8')
-
-  it('has a variable table generated from the argument spec', () => {
-    expect(Object.keys(rolePages())).toContain(path)
-  })
 
   it('has a YAML or command-line example', () => {
     const examples = blocksOf(text).filter(({ language, lines }) =>

@@ -4,7 +4,7 @@ import type { Identity } from '../keys/identities.js'
 import { sshString, typeOfKey } from '../keys/wire.js'
 
 /**
- * The private members of ssh2 (see docs/dependencies.md) used for features that its API lacks: certificates and security
+ * The private members of ssh2 (see docs/contributing/dependencies.md) used for features that its API lacks: certificates and security
  * keys, offering a key together with its signature to save a round trip, and reading the remaining methods after a key
  * is rejected.
  */
