@@ -38,7 +38,7 @@ const asInManual = (text: string): string =>
     .replaceAll('debian', 'ubuntu')
 
 /** Fills the code block after each `<!-- screen: NAME -->` with the command of a transcript that has `# screen: NAME`. */
-export const withScreens = (page: string): string =>
+const withScreens = (page: string): string =>
   page.replace(/(?<=<!-- screen: (\S+) -->\n```\n)[\s\S]*?(?=^```$)/gm, (_, name: string) => {
     const screen = recordedScreens().find(({ command }) => new RegExp(`# screen: ${name}( |$)`).test(command))
     if (!screen) throw new Error(`no transcript has the screen '${name}'`)
