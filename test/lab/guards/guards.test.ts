@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, describe } from 'vitest'
 import { afterThePlan } from './after-the-plan.js'
+import { alone } from './alone.js'
 import { brokenAgent } from './broken-agent.js'
 import { freshHosts, succeed } from './cluster.js'
 import { refusals } from './refusals.js'
@@ -13,6 +14,7 @@ beforeAll(async () => {
 })
 afterAll(() => freshHosts())
 
+describe('a public role runs alone', alone)
 describe('before any change', refusals)
 describe('a single task file', taskFiles)
 describe('unfinished work', unfinished)
