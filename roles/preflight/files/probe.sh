@@ -106,6 +106,10 @@ check_feature overlay /sys/module/overlay
 check_feature br_netfilter /proc/sys/net/bridge
 [ -z "$module" ] || check_feature "$module" "/sys/module/$module"
 
+if grep -qsx 'curl (enforce)' /sys/kernel/security/apparmor/profiles && ! grep -qs /etc/kubernetes /etc/apparmor.d/local/curl; then
+  echo 'confined curl'
+fi
+
 # Look for data, certificates and pods left by an uninstalled k3s or by another Kubernetes distribution.
 # Files from an interrupted installation and custom CAs in server/tls are not reported.
 for data_dir in "$data" /var/lib/rancher/k3s; do

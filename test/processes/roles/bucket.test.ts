@@ -43,7 +43,7 @@ const settings = {
 
 function pathWith(...programs: string[]): string {
   const bin = mkdtempSync(join(dir, 'bin'))
-  for (const name of ['base64', 'cat', 'head', 'mv', 'rm', ...programs])
+  for (const name of ['base64', 'cat', 'dd', 'head', 'mv', 'rm', 'tail', 'wc', ...programs])
     symlinkSync(pathOf(name) ?? name, join(bin, name))
   return bin
 }

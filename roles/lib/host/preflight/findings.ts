@@ -83,6 +83,11 @@ function problemOf(
         : `kernel: the module ${first} is missing: install the extra modules of the running kernel, or boot another one`
     case 'unoffered':
       return `runtime: no repository of this host has the package ${first}: ${packageRemedies[first] ?? 'set container_runtime_repository'}`
+    case 'confined':
+      return distribution === 'kubeadm'
+        ? 'apparmor: the profile curl may not read the certificates of the cluster: add the line ' +
+            '"/{etc/kubernetes,var/lib/kubelet/pki}/** r," to /etc/apparmor.d/local/curl, and run systemctl reload apparmor'
+        : undefined
     case 'left':
       return installed
         ? undefined

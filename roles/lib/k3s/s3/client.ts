@@ -24,17 +24,27 @@ for each; do
 done`,
 )
 
-/** The options come on stdin, because the URL has the signature. The last line of the output is the status. */
+/**
+ * The options come on stdin, because the URL has the signature. The last line of the output is the status.
+ * AppArmor may confine curl to a few directories, so a file is written through a pipe, and then loses that line.
+ */
 const curlScript = shellScript(
   'k3s-bucket-curl',
   'probe',
   ['ca', 'output'],
   `umask 077
-set -- -q -sS -K - -o "$output" -w '\\n%{http_code}'
+set -- -q -sS -K - -w '\\n%{http_code}'
 [ -z "$ca" ] || set -- "$@" --cacert /dev/fd/3
-curl "$@" 3<<END
+request() {
+  curl "$@" 3<<END
 $ca
-END`,
+END
+}
+if [ "$output" = - ]; then request "$@"; exit; fi
+failed=$({ { request "$@" || echo yes >&4; } | cat >"$output" || echo yes >&4; } 4>&1)
+[ -z "$failed" ] || exit 1
+tail -c 4 -- "$output"
+dd if=/dev/null "of=$output" bs=1 "seek=$(($(wc -c <"$output") - 4))" 2>/dev/null`,
 )
 
 const bodyScript = shellScript('k3s-bucket-body', 'probe', ['path'], 'head -c 4096 -- "$path"')

@@ -38,6 +38,8 @@ export const webProxy = `web_proxy() {
  * and `$timeout` in whole seconds. `web_why TEXT` extracts the failure reason from its stderr, and `web_shown` prints the URL
  * without credentials.
  *
+ * AppArmor may confine curl to a few directories, so it writes to a pipe. It cannot rewind that, so `web_save` retries.
+ *
  * URLs and headers may contain passwords, and process arguments are visible to all users. curl and GNU wget therefore read them
  * from stdin or an unlinked file. Busybox wget accepts them only as arguments. Some builds of it lack -T (Debian's crashes), and
  * it verifies certificates only if an external helper handles TLS (Alpine's ssl_client).
@@ -57,12 +59,25 @@ web_verifies() {
     [!/]* | */busybox*) return 1 ;;
   esac
 }
+web_curl() {
+  printf '%s' "$curl_config" | curl -fsSL --connect-timeout "$timeout" --speed-limit 1 --speed-time "$timeout" -K - "$@"
+}
+web_save() {
+  for web_pause in 1 2 0; do
+    web_said=$({ { web_curl -o - || echo web_failed >&2; } | cat >"$1" || echo web_failed >&2; } 2>&1)
+    case $web_said in
+      *'curl: (28)'* | *'error: 408'* | *'error: 429'* | *'error: 50'[0234]*) sleep "$web_pause" ;;
+      *web_failed*) break ;;
+      *) return 0 ;;
+    esac
+  done
+  printf '%s\\n' "$web_said" | grep -vx web_failed >&2
+  return 1
+}
 web_get() {
   web_proxy
   if command -v curl >/dev/null 2>&1; then
-    case $1 in -) set -- - --max-time 60 ;; esac
-    printf '%s' "$curl_config" | curl -fsSL --retry 2 --connect-timeout "$timeout" --speed-limit 1 \\
-      --speed-time "$timeout" -K - -o "$@"
+    if [ "$1" = - ]; then web_curl --retry 2 --max-time 60 -o -; else web_save "$1"; fi
     return
   fi
   if ! command -v wget >/dev/null 2>&1; then

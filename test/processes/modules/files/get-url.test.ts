@@ -49,7 +49,7 @@ const readProcessArguments = (): string =>
       }
     })
     // busybox's `timeout` from an earlier test may linger for another second.
-    .filter((words) => words.includes(dir) && !words.startsWith('timeout'))
+    .filter((words) => (words.includes(dir) || words.startsWith('curl\0')) && !words.startsWith('timeout'))
     .join('\n')
 
 const handleRequest: RequestListener = ({ url, headers }, response) => {
@@ -59,6 +59,9 @@ const handleRequest: RequestListener = ({ url, headers }, response) => {
   }
   requests.push(`${url} ${headers.authorization ?? '-'} ${headers['x-a'] ?? '-'}`)
   if (url === '/sums') return response.end(`${'0'.repeat(64)}  other\n${sum}  ./file\n`)
+  if (url === '/busy' && requests.length === 1) return response.writeHead(503).end()
+  if (url === '/stalls' && requests.length === 1) return response.write('a part')
+  if (url === '/busy' || url === '/stalls') return response.end(bytes)
   if (url === '/late') return response.write('a')
   if (url === '/file' || url === proxyOnlyUrl) return response.end(bytes)
   return response.writeHead(404).end()
@@ -288,4 +291,25 @@ test.each([
 ])('rejects %j with an error on %s', (args, at) => {
   const { error } = getUrl.args.safeParse({ dest: '/f', ...args })
   expect(error?.issues.map(({ path }) => path[0])).toContain(at)
+})
+
+test.each(['busy', 'stalls'])('curl tries /%s again, and keeps only the last answer', async (name) => {
+  await get({ url: `${base}/${name}`, via: 'host' })
+  expect([requests.length, readFileSync(join(dir, 'to/f'))]).toEqual([2, bytes])
+})
+
+test('curl needs no access to the destination, which AppArmor may deny', async () => {
+  const bin = mkdtempSync(join(dir, 'bin'))
+  const confined = `#!/bin/sh
+case $* in *${dir}/to/*) exit 23 ;; esac
+[ -p /dev/stdout ] || exit 23
+PATH=\${PATH#*:} exec curl "$@"
+`
+  writeFileSync(join(bin, 'curl'), confined, { mode: 0o755 })
+  await get(
+    { url: `${base}/file`, via: 'host' },
+    true,
+    localHost(['env', `PATH=${bin}:${process.env.PATH}`, 'dash']),
+  )
+  expect(readFileSync(join(dir, 'to/f'))).toEqual(bytes)
 })
