@@ -1,5 +1,6 @@
 import { cordonLabel, uncheckedLabel } from '../cluster/marks.js'
 import { recordAnnotation } from '../cluster/node-record.js'
+import { pullLimitText } from '../cluster/pulls.js'
 import type { Assessment } from '../state/assessment.js'
 import { skippedLabel } from '../state/skip/mark.js'
 
@@ -35,7 +36,7 @@ export interface ClusterItem {
     readonly reason?: string
     readonly containerStatuses?: readonly {
       readonly ready?: boolean
-      readonly state?: { readonly waiting?: { readonly reason?: string } }
+      readonly state?: { readonly waiting?: { readonly reason?: string; readonly message?: string } }
     }[]
   }
 }
@@ -98,8 +99,9 @@ function podState(pod: ClusterItem, nodes: ReadonlyMap<string, ClusterItem>): st
   const containers = status?.containerStatuses ?? []
   const isRunning = status?.phase === 'Running'
   if (isRunning && readiness(pod) !== 'False' && containers.every(({ ready }) => ready !== false)) return null
-  const waiting = containers.find(({ state }) => state?.waiting?.reason)?.state?.waiting?.reason
-  return waiting ?? status?.reason ?? (isRunning ? 'not ready' : (status?.phase ?? 'unknown'))
+  const waiting = containers.find(({ state }) => state?.waiting?.reason)?.state?.waiting
+  if (waiting) return waiting.reason + pullLimitText(waiting.message)
+  return status?.reason ?? (isRunning ? 'not ready' : (status?.phase ?? 'unknown'))
 }
 
 /** Lists the pods that should run and do not. */

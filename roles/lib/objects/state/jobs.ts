@@ -1,4 +1,5 @@
 import { outputText } from 'tsplay/kit'
+import { pullLimitText } from '../../cluster/pulls.js'
 import { type Client, getKind, runKubectl } from '../../kubernetes/client.js'
 import type { KubeObject } from '../../kubernetes/manifest.js'
 import { ownersOf, reference, uidOf } from '../kinds.js'
@@ -36,7 +37,7 @@ interface PodStatus {
     readonly state: {
       readonly running?: object
       readonly terminated?: { readonly exitCode: number }
-      readonly waiting?: { readonly reason?: string }
+      readonly waiting?: { readonly reason?: string; readonly message?: string }
     }
     readonly image: string
   }[]
@@ -55,7 +56,7 @@ export const noNode = 'no node can run its pod'
 function obstacleOf(pod: KubeObject): string | undefined {
   const container = containerOf(pod)
   if (/ImagePull/.test(container?.state.waiting?.reason ?? ''))
-    return `the image ${container!.image} cannot be pulled`
+    return `the image ${container!.image} cannot be pulled${pullLimitText(container!.state.waiting?.message)}`
   return statusOf(pod).conditions?.some(({ reason }) => reason === 'Unschedulable') ? noNode : undefined
 }
 
