@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, describe, expect, test } from 'vitest'
 import { shells } from '../../support/cases.js'
-import { temporaryFolder } from '../../support/playbook.js'
+import { play, temporaryFolder } from '../../support/playbook.js'
 
 const script = fileURLToPath(new URL('../../../roles/k3s_service/files/import-images.sh', import.meta.url))
 
@@ -51,9 +51,41 @@ describe.each(shells())('import-images.sh under $name', ({ argv, env, close }) =
     expect(run(runtime).seen()).toBe(expectedLog)
   })
 
+  test('fails if CRI-O has no podman', () => {
+    // The machine of the test may have one.
+    const text = readFileSync(script, 'utf8').replaceAll('has_command podman', 'has_command no-podman')
+    const { status, stderr } = spawnSync(argv[0]!, [...argv.slice(1), '-c', text, 'sh', 'crio'], {
+      encoding: 'utf8',
+      env,
+    })
+    expect([status, stderr]).toEqual([1, expect.stringContaining('add podman')])
+  })
+
   test('retries a failed import on the next run', () => {
     const run = createRunner('ctr')
     expect(run('containerd', { FAILS: '1' })).toMatchObject({ status: 1 })
     expect(run('containerd')).toMatchObject({ status: 0, said: 'imported a.tar' })
   })
+})
+
+test.each([
+  ['tar (child): zstd: Cannot exec: No such file or directory', 2],
+  ["tar: Error opening archive: Can't initialize filter; unable to run program", 2],
+  ['tar: manifest.json: Not found in archive', 0],
+])('after "%s", the search for the pause image ends with %i', async (error, exitCode) => {
+  const tasks = readFileSync(join(script, '../../tasks/pause-image.yaml'), 'utf8').replace(
+    '- import_tasks: files.yaml',
+    '',
+  )
+  const dir = temporaryFolder({ 'tasks.yaml': tasks, 'bin/tar': `#!/bin/sh\necho "${error}" >&2; exit 2\n` })
+  chmodSync(join(dir, 'bin/tar'), 0o755)
+  const environment = { PATH: `${dir}/bin:${process.env.PATH}` }
+  const vars = { k3s_image_archive: 'images.tar.zst' }
+  const ran = await play(
+    JSON.stringify([
+      { hosts: 'web', gather_facts: false, environment, vars, tasks: [{ import_tasks: 'tasks.yaml' }] },
+    ]),
+    { dir },
+  )
+  expect([ran.exitCode, ran.stdout.includes('has no zstd')]).toEqual([exitCode, exitCode === 2])
 })

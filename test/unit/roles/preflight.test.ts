@@ -1,4 +1,6 @@
 import { expect, it } from 'vitest'
+import { k3sSettingsCheckModule } from '../../../roles/k3s_cluster/library/k3s_settings_check.js'
+import { findingProblems } from '../../../roles/lib/host/preflight/findings.js'
 import { settingsProblems } from '../../../roles/lib/k3s/settings.js'
 import { kubePreflightModule } from '../../../roles/preflight/library/kube_preflight.js'
 import { type HostFixture, onEach } from './variables.js'
@@ -369,3 +371,31 @@ it.each([
   }
   expect([problems({ a }).a, problems({ a }, {}, 'warnings').a]).toEqual([[], expected])
 })
+
+it("refuses the variables of k3s's installer, except the one that tsplay reads", async () => {
+  const installer_variables = [
+    'INSTALL_K3S_VERSION',
+    'INSTALL_K3S_SKIP_START',
+    'INSTALL_K3S_SKIP_SELINUX_RPM',
+    'HTTP_PROXY',
+  ]
+  const args = k3sSettingsCheckModule.args.parse({ release: null, installer_variables })
+  expect((await k3sSettingsCheckModule.run(args, undefined as never)).fields).toEqual({
+    problems: [
+      expect.stringMatching(/_VERSION .*use k3s_version/),
+      expect.stringMatching(/_SKIP_START .*delete it/),
+    ],
+    warnings: [],
+  })
+})
+
+it.each([
+  ['kubeadm', [expect.stringContaining('/etc/apparmor.d/local/curl')]],
+  ['k3s', []],
+])(
+  'a curl that AppArmor confines is a problem only if it reads certificates: %s',
+  (distribution, expected) => {
+    const context = { distribution, starting: false, installed: false, disk_mb: 0, installsModules: false }
+    expect(findingProblems(['confined curl'], context)).toEqual(expected)
+  },
+)

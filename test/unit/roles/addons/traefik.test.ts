@@ -89,3 +89,15 @@ it.each([values, stringify(values)])(
     expect(upgradeProblems({ ...traefik('37.1.1'), values: applied })).toEqual([])
   },
 )
+
+it.each([
+  ['PreferDualStack', 0],
+  ['SingleStack', 1],
+])("warns of the ipFamilyPolicy %s only if it is not k3s's own", (ipFamilyPolicy, count) => {
+  const found = { version: '37.1.1', values: { service: { ipFamilyPolicy } }, hasValues: false }
+  expect(notesBefore(found, true).warnings).toHaveLength(count)
+})
+
+it('a new cluster needs no release for its first HelmChartConfigs', () => {
+  expect(kubeFirstConfigs(['traefik'], null, [], [])).toContain('"failurePolicy":"abort"')
+})

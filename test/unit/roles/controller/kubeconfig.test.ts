@@ -59,6 +59,10 @@ describe('addCluster', () => {
     expect(add(tunnelled, { via: 'default' }).kubeconfig).toEqual(withProd)
   })
 
+  it('names the option that replaces the context of a deleted cluster', () => {
+    expect(add(withProd, ofTest).warning).toMatch(/deleted cluster, add .*replace.context/)
+  })
+
   it('takes only the inline CA, certificate and key from the server', () => {
     const { cluster } = prod.admin.clusters[0]!
     const { user } = prod.admin.users[0]!

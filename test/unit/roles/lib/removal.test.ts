@@ -187,3 +187,12 @@ it.each([
   const drains = kubeRemovalDrains({ ...input, kube_drain: {}, cluster_drain_timeout: null } as never)
   expect(drains.map((each) => each.drain)).toEqual([drain])
 })
+
+it('the drain of a Ready node without a host does not wait for overdue pods', () => {
+  const leave = [{ name: 'n1', host: null, ready: true, cordoned: false, version: 'v1.34.2' }]
+  const input = { kube_removal: { leave }, hostvars: {}, kube_drain: {}, cluster_drain_timeout: null }
+  expect(kubeRemovalDrains(input as never)[0]!.drain).toEqual({
+    force: true,
+    skip_wait_for_delete_timeout: 10,
+  })
+})

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { plainLine } from '../../../../roles/lib/status/diagnosis/text.js'
 import type { ClusterItem } from '../../../../roles/lib/status/items.js'
+import { parseProbe } from '../../../../roles/lib/status/probe.js'
 import { type HostView, statusOf } from '../../../../roles/lib/status/status.js'
 import { statusLines, statusRows } from '../../../../roles/lib/status/status-text.js'
 
@@ -238,4 +239,30 @@ it('prints the removal of a dead server before the commands that need all server
   expect(
     linesOf({ ...state, diagnoses }, { distribution: 'k3s', asked: true, database: false }).join('\n'),
   ).toMatch(/remove-node.*s2.*prune.*Join again/s)
+})
+
+it('does not show a node as Ready whose host gives no answer', () => {
+  const state = status(
+    [view('s1'), view('s2', { look: null })],
+    [node('s1', { Ready: true }), node('s2', { Ready: true })],
+  )
+  expect(statusRows(state).map((row) => row[3])).toEqual(['STATUS', 'Ready', 'unreachable'])
+  expect(linesOf(state, { distribution: 'k3s', asked: true, database: false })[0]).toBe(
+    'nodes: 1 of 2 are Ready, 1 unknown',
+  )
+})
+
+it.each([
+  ['server', true],
+  ['agent', false],
+])('a listed server without an API that is installed as %s is starting: %s', (installedRole, isStarting) => {
+  const probe = { ...parseProbe(''), startedSecondsAgo: 36 }
+  const evidence = { probe, clockMs: 0, address: null, pinned: [], apiError: 'connection refused' }
+  const { diagnoses } = statusOf({
+    ...{ cluster: 'shop', distribution: 'k3s', asked: true, minDays: 30, now: new Date(0) },
+    hosts: [view('s1'), view('s2', { installedRole, evidence })],
+    items: [node('s1', { Ready: true }), node('s2', { Ready: true })],
+    repair: { members: [], answered: 's1', backup: null, endpoint: null, tsplay: 'tsplay', timeout: 120 },
+  })
+  expect(diagnoses.some(({ cause }) => cause === 'starting')).toBe(isStarting)
 })

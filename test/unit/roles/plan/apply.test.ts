@@ -1,6 +1,11 @@
 import { describe, expect, it } from 'vitest'
+import { kubeFirstLeaving } from '../../../../roles/kube_plan/functions/members.js'
 import { kubePlanSummary } from '../../../../roles/kube_plan/functions/plan.js'
-import { kubeFormerHosts, kubeLastRemoval } from '../../../../roles/kube_remove/functions/departed.js'
+import {
+  kubeFormerHosts,
+  kubeLastRemoval,
+  kubeLeavingRecord,
+} from '../../../../roles/kube_remove/functions/departed.js'
 import { readRecord, recordText } from '../../../../roles/lib/cluster/node-record.js'
 import { type DepartureRequest, planDepartures } from '../../../../roles/lib/membership/departures.js'
 import { nobody } from '../../../../roles/lib/membership/members.js'
@@ -129,7 +134,7 @@ describe('nodes that left the inventory', () => {
     ).toContain('renamed could not be read')
   })
 
-  const members = () => ({ ...nobody, departed: plan().departed })
+  const members = (more = {}) => ({ ...nobody, departed: plan(more).departed })
 
   it('return to the groups that still exist, and an agent never to the servers', () => {
     const departed = [{ ...plan().departed[0]!, login: originOf('a2', ['server', 'gpu', 'gone']).login }]
@@ -137,6 +142,38 @@ describe('nodes that left the inventory', () => {
     expect(kubeFormerHosts({ ...nobody, departed }, ['s1'], groups, ['server', 'agent'])).toEqual([
       { name: 'a2', groups: ['gpu', 'agent'], ansible_host: 'a2.example', ansible_user: 'debian' },
     ])
+  })
+
+  describe('after a run that was killed', () => {
+    const leaving =
+      '{"data":{"format":"1","nodes":"[{\\"name\\":\\"a2\\",\\"server\\":false,\\"machine\\":\\"m2\\",\\"login\\":{\\"host\\":\\"a2\\",\\"address\\":\\"a2.example\\",\\"port\\":null,\\"user\\":\\"debian\\",\\"groups\\":[\\"agent\\",\\"gpu\\"]}}]"}}'
+    const nodes = state.nodes.filter(({ name }) => name !== 'a2')
+    const at = (machine: string) => ({ ...a2!, identity: { node: 'a2', machine, joined: true } })
+
+    it('are in the record, which the next run keeps', () => {
+      for (const departures of [members(), members({ nodes, leaving })])
+        expect(kubeLeavingRecord(departures).data).toEqual(JSON.parse(leaving).data)
+    })
+
+    it.each([
+      ['m2', ['host/a2']],
+      ['another', []],
+    ])('are wiped only from their own machine: %s', (machine, names) => {
+      const departures = members({ nodes, leaving })
+      expect(kubeFirstLeaving(departures, [])).toEqual([])
+      expect(kubeLastRemoval(departures, [s1!, at(machine)], ['a2'], 'k3s').names).toEqual(names)
+    })
+
+    it.each<[string, Partial<DepartureRequest>]>([
+      ['without --prune', { prune: false }],
+      ['with --limit', { limit: ['s1'] }],
+      ['with a damaged record', { leaving: '{"data":{}}' }],
+      ['if the host is listed again', { hosts: [s1!, a1!, { ...a2!, identity: null }] }],
+      ['if it is listed under another name', { hosts: [s1!, a1!, { ...at('m2'), name: 'b' }] }],
+      ['if its address is listed', { hosts: [s1!, { ...a1!, addresses: ['a2.example'] }] }],
+    ])('stay %s', (_, request) => {
+      expect(plan({ nodes, leaving, ...request }).departed).toEqual([])
+    })
   })
 
   const withNode = (more: object) => ({ ...nobody, departed: [{ ...plan().departed[0]!, ...more }] })

@@ -54,6 +54,12 @@ it.each<[string, Partial<Found>, Partial<Wanted>, object]>([
   ['a deleted Node', { unregistered: true }, {}, { action: 'restart', note: 'the cluster has no such node' }],
   ['new settings of the runtime', { runtime: 'restart' }, {}, { action: 'restart', keepsKubelet: true }],
   ['another cgroup driver', { runtime: 'pods' }, {}, { stops: 'pods', drain: true }],
+  [
+    'the move from SQLite to etcd',
+    { actual: { ...actual, datastore: 'sqlite' }, files: ['/config.yaml'] },
+    {},
+    { note: 'k3s stops while its database is copied' },
+  ],
   ['a patch release', {}, { release: 'v1.33.2+k3s1' }, { action: 'restart', warning: undefined }],
   [
     'a minor release',

@@ -5,6 +5,7 @@ import { matchHosts } from '../../../../roles/lib/cluster/host-match.js'
 import { recordText } from '../../../../roles/lib/cluster/node-record.js'
 import { withMembers } from '../../../../roles/lib/k3s/node-list.js'
 import { type Plan, planOf } from '../../../../roles/lib/plan/plan.js'
+import { repairLosses } from '../../../../roles/lib/plan/rules/volumes.js'
 import { assess } from '../../../../roles/lib/state/assessment.js'
 import type { Change } from '../../../../roles/lib/state/request.js'
 import { inventoryHosts, type State } from '../../../../roles/lib/state/state.js'
@@ -120,6 +121,49 @@ describe('the join of a reinstalled host', () => {
     expect(planWith()).toMatchObject({ needs: ['silenced'], awaited: ['a1'], reasons: [] })
     expect(planWith({ silenced: ['a1'] })).toMatchObject({ needs: [], reasons: [] })
     expect(codesOf(planWith({ silenced: [] }))).toEqual(['namesake'])
+  })
+
+  it('reads the volumes before the wait, and refuses a loss without it', () => {
+    const planWith = (volumes: State['volumes']) =>
+      converge(surveyed(['s1', reinstalled('a1', { silent: false })], { volumes }), { a1: join })
+    expect(planWith(undefined).needs).toEqual(['volumes'])
+    const refused = planWith([volumeOn('a1')])
+    expect([refused.needs, codesOf(refused)]).toEqual([[], ['volume-loss']])
+  })
+
+  it('is checked for lost volumes before the wait for a server that leaves', () => {
+    const volumes = ['s2', 'a1', 'a2'].map((node) => volumeOn(node))
+    const { spec, state } = surveyed(['s1', 's2', reinstalled('a1'), 'a2'], { volumes })
+    const claims = repairLosses(spec, state, ['s2']).map(
+      (each) => /shop\/\w+/.exec(asProblem(each).cause)?.[0],
+    )
+    expect(claims).toEqual(['shop/s2', 'shop/a1'])
+  })
+
+  it.each<[string, object, object, object, string[]]>([
+    ['its own machine is empty', {}, {}, {}, []],
+    ['the machine ID differs', { machine: 'other' }, {}, {}, ['a1']],
+    ['the node has no record', { record: undefined }, {}, {}, ['a1']],
+    ['the record names another host', { record: recordOf('a9') }, {}, {}, ['a1']],
+    ['the host lacks its address', {}, { addresses: ['192.0.2.7'] }, {}, ['a1']],
+    ['the service still runs', {}, { running: true }, {}, ['a1']],
+    ['another node has the same ID', {}, {}, { machine: 'm1' }, ['a1']],
+  ])('waits for a Ready node unless it has proof: %s', (_, node, host, other, awaited) => {
+    const own = reinstalled('a1', {
+      silent: false,
+      ready: true,
+      machine: 'm1',
+      record: recordOf('a1'),
+      ...node,
+    })
+    const state = { identity: { node: 'a1', machine: 'm1', joined: false }, addresses: ['a1'], ...host }
+    const planned = converge(surveyed(['s1', { ...own, state }, { name: 'a2', node: other }]), { a1: join })
+    expect([planned.awaited, planned.batches[0]!.turns[0]!.silent, planned.reasons]).toEqual([
+      awaited,
+      awaited,
+      [],
+    ])
+    expect(stepsOf(planned)).toEqual(['remove a1', 'join a1'])
   })
 
   it('is refused while the former member votes', () => {

@@ -78,3 +78,22 @@ it('a plan shows a flag with an empty value as empty', () => {
     "extra_server_args --tls-san: ''",
   ])
 })
+
+it.each([
+  ['429 Too Many Requests - Server message: toomanyrequests: You have reached your pull rate limit', true],
+  ['docker.io/library/web:1: not found', false],
+])('names the limit of a registry as the cause of "%s": %s', (message, isLimit) => {
+  const status = {
+    containerStatuses: [{ image: 'web', state: { waiting: { reason: 'ErrImagePull', message } } }],
+  }
+  const [found] = podsNotRunning([node('up', 'True'), { ...pod('up'), status }])
+  const job = { apiVersion: 'batch/v1', kind: 'Job', metadata: { name: 'a', uid: '1' }, spec: {} }
+  const ofJob = {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name: 'a', ownerReferences: [{ uid: '1' }] },
+    status,
+  }
+  const texts = [found!.state, jobFrom(job, [ofJob]).obstacle!]
+  expect(texts.map((text) => text.includes('limits pulls'))).toEqual([isLimit, isLimit])
+})
