@@ -28,7 +28,7 @@ export interface Results {
   /** Warnings about former defaults that the cluster still has. */
   kube_status_risks: readonly string[]
   /** Set if no server answers, and the servers upload to S3. */
-  kube_status_snapshot: { time: number | null; has_token: boolean }
+  kube_status_snapshot: { time: number | null; has_token: boolean; token_prefix: string | null }
   kube_status_backups: { age?: number | null; problem?: Text; warning?: Text }
   kube_status_cache: { stdout?: string }
   kube_status_log: { cause: Text; errors: readonly string[] }

@@ -18,6 +18,6 @@
     s3: "<%= k3s_uses_s3 ? k3sSnapshotsInS3(k3s_bucket_listing, hostvars[k3s_restore_answering[0]]?.k3s_snapshots_s3, k3s_unread_secret) : omit %>"
     choose: <%= snapshot ?? omit %>
     nodes: <%= k3s_snapshot_nodes %>
-    new_machines: <%= snapshot_token_file !== null || hostvars[k3s_restore_servers[0]].facts?.k3s.role === null %>
+    new_machines: <%= snapshot_token_file !== null || ('facts' in hostvars[k3s_restore_servers[0]] && hostvars[k3s_restore_servers[0]].facts.k3s.role === null) %>
     now: <%= facts.time.epoch %>
   register: k3s_snapshot_choice

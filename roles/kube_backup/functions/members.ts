@@ -1,7 +1,7 @@
 import { readFileSync } from 'tsplay/kit'
 import type { Results as OwnershipResults } from 'tsplay/roles/kube_cluster/interface.js'
 import { identityOfBackup, isSame } from 'tsplay/roles/lib/backup/origin.js'
-import type { Identity } from 'tsplay/roles/lib/cluster/identity.js'
+import { type Identity, tokenPrefixOf } from 'tsplay/roles/lib/cluster/identity.js'
 import type { Hosts, HostVars } from 'tsplay/roles/lib/cluster/types.js'
 
 /** Whether one of the hosts belongs to the cluster of a backup. */
@@ -22,10 +22,8 @@ export const kubeNodesFitBackup = (
 ): boolean =>
   hosts.every((host) => !hostvars[host]!.kube_owner?.cluster) || kubeHasBackupCa(directory, hosts, hostvars)
 
-/** Whether the k3s token in a file has the hash of this CA. For a chain, k3s hashes the root, which other clusters may share. */
+/** Whether the k3s token in a file has the hash of this CA. */
 export function kubeHasTokenCa(file: string, identity: Identity | null): boolean {
-  const [whole, ...more] = identity?.related ?? []
-  return (
-    whole !== undefined && more.length === 0 && readFileSync(file, 'utf8').trim().startsWith(`K10${whole}::`)
-  )
+  const prefix = tokenPrefixOf(identity)
+  return prefix !== null && readFileSync(file, 'utf8').trim().startsWith(prefix)
 }

@@ -103,6 +103,10 @@ export const kubeStatusModule = defineControl({
       .strictObject({
         time: z.number().nullable().describe('The time of the newest snapshot, in seconds since 1970.'),
         has_token: bool.describe('Whether the inventory has the token.'),
+        token_prefix: text
+          .nullable()
+          .default(null)
+          .describe('How the token must begin for the agents to follow.'),
       })
       .optional()
       .describe('Set if the servers upload to S3.'),

@@ -9,8 +9,8 @@ kube_status_responses: <%= kubeStatusAnswers({ kube_status_running, hostvars }) 
 kube_status_answered: <%= kube_status_responses[0]?.host ?? null %>
 kube_status_said: <%= kube_status_responses[0]?.text ?? null %>
 kube_status_request: "<%= [...kube_kubectl_argv, 'get', 'nodes,pods', '--all-namespaces', '-o', 'json', `--request-timeout=${10 * cluster_timeout_factor}s`] %>"
-# Whether a server has answered that request, but none the survey.
-kube_status_is_partial: <%= kube_answering.length === 0 && kube_status_answered !== null %>
+# Whether a server has answered that request, but none has listed the members for the survey.
+kube_status_is_partial: <%= kube_answers.length === 0 && kube_status_answered !== null %>
 kube_status_waits: <%= kubeAwaitedClaims(kube_status_said) %>
 kube_status_ignored_values: <%= hostvars[kube_status_answered ?? inventory_hostname].kube_status_traefik?.before?.warnings ?? [] %>
 kube_status_chart_problems: <%= [...hostvars[kube_status_answered ?? inventory_hostname].kube_status_charts?.problems ?? [], ...kube_status_ignored_values] %>

@@ -27,3 +27,9 @@ export function readIdentity(pem: string | undefined, formerCas: string | undefi
 /** Whether two identities match. A shared root is not enough, because one root may issue the CAs of several clusters. */
 export const isSameCluster = (a: Identity, b: Identity): boolean =>
   a.ca === b.ca || a.related.includes(b.ca) || b.related.includes(a.ca)
+
+/** Returns how a k3s token of this CA begins. For a chain, k3s hashes the root, which other clusters may share, so that is null. */
+export function tokenPrefixOf(identity: Identity | null | undefined): string | null {
+  const [whole, ...more] = identity?.related ?? []
+  return whole === undefined || more.length > 0 ? null : `K10${whole}::`
+}

@@ -91,7 +91,7 @@ function outsiderCondition({ answers, nodes, hosts }: State, host: string): Cond
   return nodes.some(({ record }) => record) ? 'expelled' : 'split'
 }
 
-function isApiAddress({ nodes }: Spec, { hosts }: State, address: string): boolean {
+export function isApiAddress({ nodes }: Spec, { hosts }: State, address: string): boolean {
   return nodes.some(({ host, server, addresses }) => {
     const { addresses: own = [], apiNames = [] } = hosts[host] ?? {}
     return server && [host, ...addresses, ...own, ...apiNames].includes(address)

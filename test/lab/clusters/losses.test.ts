@@ -1,7 +1,14 @@
-import { lossCases } from '../../real/losses/table.js'
+import { lossCases, pairCases } from '../../real/losses/table.js'
 import { testLosses } from './losses.js'
 
 // The slow tests have the whole table.
-const names = ['agent-reinstalled', 'first-reinstalled', 'first-replaced', 'two-reinstalled']
+const names = [
+  'agent-reinstalled',
+  'first-reinstalled',
+  'first-replaced',
+  'two-reinstalled',
+  'pair-off-reinstalled',
+]
+const cases = { ...lossCases, ...pairCases }
 
-testLosses(Object.fromEntries(names.map((name) => [name, lossCases[name]!])))
+testLosses(Object.fromEntries(names.map((name) => [name, cases[name]!])))

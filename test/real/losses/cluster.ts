@@ -17,6 +17,8 @@ export const keeper = 'agent-1'
 /** A cluster whose machines come and go. The other hosts of its lab are spares. */
 export class LossyCluster extends Cluster {
   readonly isReal: boolean
+  /** The words of the first command in the text of the last status. */
+  firstCommand: string[] = []
 
   constructor(lab: Lab, build?: Build) {
     super(lab, build)
@@ -33,7 +35,9 @@ export class LossyCluster extends Cluster {
   }
 
   async status(): Promise<ClusterStatus> {
-    await this.tsplay(['status', '--status-file', 'status.json'], { exitCodes: [0, 4] })
+    const { stdout } = await this.tsplay(['status', '--status-file', 'status.json'], { exitCodes: [0, 4] })
+    this.firstCommand =
+      /^ +tsplay (.*)$/m.exec(stdout)?.[1]?.replace(' -i inventory.yaml', '').split(' ') ?? []
     return JSON.parse(readFileSync(join(this.dir, 'status.json'), 'utf8'))
   }
 

@@ -23,26 +23,32 @@ async function byHand(cluster: LossyCluster, text: string, hosts: readonly strin
 }
 
 /** Runs a command as a user does, with its plan. A restore runs from a new clone. */
-async function runCommand(
-  cluster: LossyCluster,
-  { command, options }: NonNullable<Step['run']>,
-): Promise<void> {
-  const variables = Object.entries(options).flatMap(([name, value]) => ['-e', `${name}=${value}`])
-  if (command !== 'restore')
-    return void (await cluster.tsplay([command === 'cluster' ? 'apply' : command, '--yes', ...variables]))
+export async function runCommand(cluster: LossyCluster, words: readonly string[]): Promise<void> {
+  if (words[0] !== 'restore') return void (await cluster.tsplay([...words, '--yes']))
   const clone = cluster.clone()
-  await cluster.tsplay([command, '--check', ...variables], { cwd: clone })
-  await cluster.tsplay([command, ...variables], { cwd: clone })
+  await cluster.tsplay([...words, '--check'], { cwd: clone })
+  await cluster.tsplay(words, { cwd: clone })
 }
 
-/** Follows the steps of a diagnosis about these hosts. Returns the commands that it has run. */
+const wordsOf = ({ command, options }: NonNullable<Step['run']>): string[] => [
+  command === 'cluster' ? 'apply' : command,
+  ...Object.entries(options).flatMap(([name, value]) => ['-e', `${name}=${value}`]),
+]
+
+/**
+ * Follows the steps of a diagnosis about these hosts. Returns the commands that it has run.
+ * @param printed the first command of the text, which runs in place of the first command of the steps
+ */
 export async function follow(
   cluster: LossyCluster,
   steps: readonly Step[],
   subjects: readonly string[],
+  printed?: readonly string[],
 ): Promise<string[]> {
-  for (const { text, command, run, hosts } of steps) {
-    if (run) await runCommand(cluster, run)
+  const first = steps.find(({ run }) => run)
+  for (const step of steps) {
+    const { text, command, run, hosts } = step
+    if (run) await runCommand(cluster, (step === first && printed) || wordsOf(run))
     else if (command === null) await byHand(cluster, text, subjects)
     else for (const host of hosts) await cluster.sh(host, command)
   }
@@ -79,7 +85,7 @@ export async function recover(cluster: LossyCluster, earlier: readonly string[] 
     const remedy = JSON.stringify(next.steps)
     assert.ok(!followed.has(remedy), `a remedy is repeated: ${remedy}`)
     followed.add(remedy)
-    commands.push(...(await follow(cluster, next.steps, next.hosts)))
+    commands.push(...(await follow(cluster, next.steps, next.hosts, cluster.firstCommand)))
   }
   // The last lines of a restore and of a removal advise apply. After apply, nothing may be left.
   const hasApplied = commands.some((command) => ['apply', 'cluster'].includes(command))

@@ -5,12 +5,13 @@ import type { Scenario } from '../driver/scenario.js'
 import { LossyCluster } from './cluster.js'
 import { interruptedRestore, resumedRestore } from './interrupted.js'
 import { recover } from './remedies.js'
-import { lossCases } from './table.js'
+import { lossCases, pairCases } from './table.js'
 import { refusesSecondCluster, whileClientWrites, withoutEachServer } from './without-server.js'
 
 const steps: Scenario<LossyCluster>['steps'] = {
   create: (cluster) => cluster.create(['server-1', 'server-2', 'server-3'], ['agent-1', 'agent-2']),
   ...lossCases,
+  ...pairCases,
   'first-replaced': (cluster) => {
     const replace = () => lossCases['first-replaced']!(cluster)
     return cluster.isReal ? whileClientWrites(cluster, replace) : replace()
@@ -33,6 +34,7 @@ export const k3sLosses: Scenario<LossyCluster> = {
     ...Object.keys(lossCases).flatMap((name) =>
       name === 'first-replaced' ? [name, 'withoutEachServer'] : name,
     ),
+    ...Object.keys(pairCases),
     'refusesSecondCluster',
   ],
 }

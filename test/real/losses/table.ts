@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import type { Diagnosis } from '../../../roles/lib/status/diagnosis/types.js'
 import { keeper, type LossyCluster } from './cluster.js'
-import { diagnosis, follow, recover } from './remedies.js'
+import { diagnosis, follow, recover, runCommand } from './remedies.js'
 
 type Cause = Diagnosis['cause']
 
@@ -37,10 +37,8 @@ const rows: Record<string, Row> = {
 /** Follows the first remedy. A node that is still Ready is offered a place in the inventory first, but its machine is gone. */
 async function repair(cluster: LossyCluster, cause: Cause): Promise<string[]> {
   const { steps, otherwise, hosts } = await diagnosis(cluster, cause)
-  return recover(
-    cluster,
-    await follow(cluster, cause === 'unlisted' && otherwise.length > 0 ? otherwise : steps, hosts),
-  )
+  const chosen = cause === 'unlisted' && otherwise.length > 0 ? otherwise : steps
+  return recover(cluster, await follow(cluster, chosen, hosts, cluster.firstCommand))
 }
 
 const events: Record<string, (cluster: LossyCluster, hosts: string[], row: Row) => Promise<string[]>> = {
@@ -86,4 +84,60 @@ export const lossCases: Record<string, (cluster: LossyCluster) => Promise<void>>
       },
     ]),
   ),
+)
+
+/** Runs the first printed command, once `status` names this cause first. Returns its text. */
+async function runFirst(cluster: LossyCluster, cause: Cause): Promise<string[]> {
+  await diagnosis(cluster, cause)
+  const words = cluster.firstCommand
+  await runCommand(cluster, words)
+  return [words.join(' ')]
+}
+
+type Pair = (cluster: LossyCluster, server: string[], agent: string[]) => Promise<string[]>
+
+/** A fault of the first server, and one of an agent, at the same time. */
+const pairs: Record<string, Pair> = {
+  async 'off-reinstalled'(cluster, server, agent) {
+    await Promise.all([cluster.cut(server), cluster.reinstall(agent)])
+    const commands = await runFirst(cluster, 'unreachable')
+    await cluster.substitute(server)
+    return commands
+  },
+  async 'replaced-reinstalled'(cluster, server, agent) {
+    await Promise.all([cluster.cut(server), cluster.reinstall(agent)])
+    await cluster.substitute(server)
+    return runFirst(cluster, 'unlisted')
+  },
+  async 'reinstalled-reinstalled'(cluster, server, agent) {
+    await cluster.reinstall([...server, ...agent])
+    return runFirst(cluster, 'reinstalled')
+  },
+  async 'reinstalled-off'(cluster, server, agent) {
+    await Promise.all([cluster.reinstall(server), cluster.cut(agent)])
+    const commands = await runFirst(cluster, 'unreachable')
+    await cluster.boot(agent)
+    return commands
+  },
+  async 'off-off'(cluster, server, agent) {
+    await cluster.cut([...server, ...agent])
+    const commands = await runFirst(cluster, 'unreachable')
+    await cluster.boot(agent)
+    await cluster.substitute(server)
+    return commands
+  },
+}
+
+/** One case for each pair, such as `pair-off-reinstalled`. */
+export const pairCases: typeof lossCases = Object.fromEntries(
+  Object.entries(pairs).map(([name, pair]) => [
+    `pair-${name}`,
+    async (cluster: LossyCluster) => {
+      const commands = await recover(
+        cluster,
+        await pair(cluster, cluster.servers.slice(0, 1), otherAgents(cluster)),
+      )
+      process.stderr.write(`pair-${name}: ${commands.join(', ')}\n`)
+    },
+  ]),
 )

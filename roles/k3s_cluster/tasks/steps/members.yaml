@@ -15,5 +15,5 @@
     - include_role: { name: k3s_cluster, tasks_from: s3/list }
 
     - name: Note the newest snapshot in S3
-      set_fact: { kube_status_snapshot: "<%= { time: k3sNewestUpload(k3s_bucket_listing.objects ?? []), has_token: k3s_token_given } %>" }
+      set_fact: { kube_status_snapshot: "<%= { time: k3sNewestUpload(k3s_bucket_listing.objects ?? []), has_token: k3s_token_given, token_prefix: k3sOrphansTokenPrefix(kube_spec, kube_state, hostvars) } %>" }
       run_once: true

@@ -121,6 +121,12 @@ export function quorum(state: Case): Diagnosis[] {
   ]
 }
 
+function tokenSteps(state: Case): Step[] {
+  const prefix = 'snapshot' in backupOption(state) && state.snapshot?.token_prefix
+  const text = `If the snapshot is of the cluster of these agents, write ${prefix}server:TOKEN into FILE, with its token for TOKEN. They then follow to the new address`
+  return prefix ? [manual(text)] : []
+}
+
 /** Finds a cluster whose servers are all empty or unreachable. `quorum` has the case of several unreachable members. */
 export function lostServers(state: Case): Diagnosis[] {
   const { machines = [] } = state.assessment ?? {}
@@ -145,6 +151,7 @@ export function lostServers(state: Case): Diagnosis[] {
               manual(
                 'Make sure that the former servers stay off. If one still has its data, list it again instead',
               ),
+              ...tokenSteps(state),
               restoreStep(state),
             ],
       otherwise:

@@ -123,7 +123,9 @@ export interface Case {
   /** The newest backup of this cluster on the controller. */
   readonly backup?: string | null
   /** Set if the servers upload to S3. `time` is that of the newest snapshot in seconds, or null if none was listed. */
-  readonly snapshot?: { readonly time: number | null; readonly has_token: boolean } | undefined
+  readonly snapshot?:
+    | { readonly time: number | null; readonly has_token: boolean; readonly token_prefix?: string | null }
+    | undefined
   /** The server that `api_endpoint` names, or else `api_endpoint`. */
   readonly endpoint: string | null
   /** The command line that a playbook is appended to. */
@@ -170,7 +172,8 @@ export function backupOption({ backup, snapshot }: Case): Options {
   const taken =
     Date.parse(backup?.replace(/^.*?([\d-]{10}T\d\d)(\d\d)(\d\d)Z[^/]*$/, '$1:$2:$3Z') ?? '') / 1000
   if (!snapshot || (backup && !((snapshot.time ?? 0) > taken))) return { backup: backup ?? 'DIRECTORY' }
-  return { snapshot: 'latest', ...(!snapshot.has_token && { snapshot_token_file: 'FILE' }) }
+  const needsFile = !snapshot.has_token || Boolean(snapshot.token_prefix)
+  return { snapshot: 'latest', ...(needsFile && { snapshot_token_file: 'FILE' }) }
 }
 
 /** Quotes a word of a command only if the shell needs that. */

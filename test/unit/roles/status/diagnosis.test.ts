@@ -327,3 +327,18 @@ it.each([
 ])('a restore takes the newer of the backup %s and the bucket %j', (backup, snapshot, options) => {
   expect(backupOption({ backup, snapshot } as Case)).toEqual(options)
 })
+
+it.each([
+  [null, [/stay off/, /Restore/], { snapshot: 'latest' }],
+  ['K10ab::', [/stay off/, /K10ab::server:TOKEN into FILE/, /Restore/], { snapshot_token_file: 'FILE' }],
+])('agents that need the token prefix %s get a restore that accepts them', (token_prefix, texts, options) => {
+  const machines = [
+    { host: 's1', server: true, condition: 'new', node: null },
+    { host: 'a1', server: false, condition: 'orphaned', node: null },
+  ] as const
+  const assessment = { machines, unlisted: [], members: null, needsRestore: false }
+  const snapshot = { time: 1, has_token: true, token_prefix }
+  const [first] = diagnosed({}, { ...apiDown, members: [], hosts: [], assessment, snapshot })
+  expect(first!.steps.map(({ text }) => text)).toEqual(texts.map((text) => expect.stringMatching(text)))
+  expect(first!.steps.at(-1)!.run!.options).toMatchObject(options)
+})
