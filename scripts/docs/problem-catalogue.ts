@@ -193,9 +193,14 @@ export const problemCodes: Catalogue = {
 
 /** The codes that only warnings have. A warning can also have the code of a problem. */
 export const warningCodes: Catalogue = {
+  'agent-token': ['An agent has the token of the servers.', 'Run `token`.'],
   'backup-settings': [
     'The settings of a server differ from those in the backup.',
     'Check them before the restore.',
+  ],
+  'ca-chain': [
+    'The issuers in the file of a client CA are trusted, too.',
+    'Keep only its first certificate.',
   ],
   channel: ['The version does not follow its channel.', 'Run `upgrade`.'],
   'disabled-component': ['k3s deletes the objects of a component.', 'Check that nothing needs them.'],
@@ -204,6 +209,10 @@ export const warningCodes: Catalogue = {
   'not-wiped': ['The host of a removed node was not found.', 'Reset it, if it exists.'],
   objects: ['An object or chart stays, is unchecked, or is not ready yet.', 'Follow the message.'],
   'one-way': ['The change cannot be rolled back.', 'Take a backup first.'],
+  'open-overlay': ['Anybody can send packets into the pod network.', 'Set `firewall_close_overlay`.'],
+  'plain-secrets': ['Secrets are not encrypted.', 'Follow the message.'],
+  preflight: ['A host works, but has a weakness.', 'Follow the message.'],
   'removed-api': ['A client uses an API that the new version removes.', 'Update that client first.'],
   traefik: ["Traefik's chart may ignore some of your values.", 'Move them as the message says.'],
+  zones: ['One zone has a majority of the etcd members.', 'Spread the servers.'],
 }

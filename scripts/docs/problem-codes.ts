@@ -31,7 +31,7 @@ Each refusal and foreseen failure of a cluster command has a stable code. Script
 
 - With \`--output jsonl\`, it is \`result.items[].problems[].code\` in a line of type \`host_finished\`. Use this for a refused \`plan\` too: \`plan -o json\` then prints no object.
 - In \`tsplay plan -o json\`, that of a warning is \`warnings[].code\`.
-- In \`tsplay status -o json\`, it is \`findings[].code\` and \`diagnoses[].cause\`.
+- In \`tsplay status -o json\`, it is \`findings[].code\`, \`notices[].code\` and \`diagnoses[].cause\`.
 
 An unforeseen failure, such as that of a program on a host, has no \`problems\`. In your own tasks, set \`code\` of \`fail\` or \`assert\`.
 

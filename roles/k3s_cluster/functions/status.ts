@@ -10,7 +10,7 @@ export const k3sKeptRisks = pure(
     servers: Hosts,
     agents: Hosts,
     hostvars: HostVars<Pick<Variables, 'k3s_actual' | 'k3s_user_config'>>,
-  ): string[] => {
+  ): Record<'agent-token' | 'plain-secrets', string[]> => {
     const settings = servers.flatMap((host) => {
       const found = hostvars[host]!.k3s_actual
       return found?.role === 'server' ? [found.settings] : []
@@ -23,11 +23,18 @@ export const k3sKeptRisks = pure(
     })
     const encrypts = ({ [encryptionSetting]: isOn, ...others }: Settings) => isOn || choosesEncryption(others)
     const isPlain = !settings.every(encrypts) && !choosesEncryption(hostvars[servers[0]!]!.k3s_user_config)
-    return [
-      holders.length > 0 &&
-        `the token of the servers, which gives full access, is on ${hostList(holders)}: run ${commandText('token')}, then ${commandText('backup')}`,
-      isPlain &&
-        `Secrets are not encrypted in the datastore and its backups: add ${encryptionSetting}: true to server_config_yaml, and run ${commandText('secrets-encryption', { enable: true })}. To accept it, set that to false`,
-    ].filter((warning) => warning !== false)
+    return {
+      'agent-token':
+        holders.length > 0
+          ? [
+              `the token of the servers, which gives full access, is on ${hostList(holders)}: run ${commandText('token')}, then ${commandText('backup')}`,
+            ]
+          : [],
+      'plain-secrets': isPlain
+        ? [
+            `Secrets are not encrypted in the datastore and its backups: add ${encryptionSetting}: true to server_config_yaml, and run ${commandText('secrets-encryption', { enable: true })}. To accept it, set that to false`,
+          ]
+        : [],
+    }
   },
 )

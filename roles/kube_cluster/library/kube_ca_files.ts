@@ -1,5 +1,5 @@
 import { defineControl, z } from 'tsplay'
-import { bool } from 'tsplay/kit'
+import { bool, withDefaultCode } from 'tsplay/kit'
 import { hostFiles, trustWarnings } from 'tsplay/roles/lib/pki/authorities.js'
 import { presentArgument, readSource, sourceArgument } from 'tsplay/roles/lib/pki/source.js'
 
@@ -16,12 +16,14 @@ export const kubeCaFilesModule = defineControl({
   args: z.strictObject({
     source: sourceArgument,
     present: presentArgument,
+    report: bool.default(false).describe('Print the warnings.'),
     with_keys: bool.default(false).describe('Return the files. Use it with `no_log`.'),
   }),
   readOnly: true,
-  async run({ source, present, with_keys }, control) {
+  async run({ source, present, with_keys, report }, control) {
     const authorities = await readSource(source, present, control)
     const files = with_keys ? hostFiles(authorities, source.layout) : []
-    return { fields: { warnings: trustWarnings(authorities), files } }
+    const warnings = trustWarnings(authorities)
+    return { fields: { warnings, files }, warnings: report ? withDefaultCode('ca-chain', warnings) : [] }
   },
 })

@@ -10,6 +10,7 @@ import {
 } from 'tsplay/roles/lib/cluster/cluster-args.js'
 import { silentServers } from 'tsplay/roles/lib/membership/joining.js'
 import {
+  badPool,
   type Choice,
   chooseMembers,
   type Membership,
@@ -68,10 +69,8 @@ export const kubeMembershipModule = defineControl({
     external_database: externalDatabase,
     ...args
   }) {
-    const failure = ({ problem, code }: Refused) =>
-      new ModuleFailure(problem)
-        .coded(code)
-        .concluding(args.joined ? 'No node was removed' : 'Nothing was changed')
+    const failure = ({ problem }: Refused) =>
+      new ModuleFailure(problem).concluding(args.joined ? 'No node was removed' : 'Nothing was changed')
     const named = (isServer: boolean) =>
       args.hosts.filter(({ server }) => server === isServer).map(({ name }) => name)
     const request = { ...args, serverGroup, externalDatabase, servers: named(true), agents: named(false) }
@@ -80,7 +79,7 @@ export const kubeMembershipModule = defineControl({
     if (answers === undefined) return { fields: { ...nobody, api_host: null } }
     const view = viewOf(answers, args.hosts)
     if (args.report && view.answering.length === 0)
-      throw failure({ problem: silentServers(request.servers, args.errors), code: 'pool' })
+      throw failure(badPool(silentServers(request.servers, args.errors)))
     const choice: Choice | Refused = args.report
       ? { members: {} }
       : chooseMembers(request, { ...args, ...view })

@@ -71,7 +71,7 @@ export const kubeStatusModule = defineControl({
       .record(z.string(), z.array(text))
       .default({})
       .describe('Problems that earlier tasks have found, by code.'),
-    warnings: z.array(text).default([]).describe('Warnings of earlier tasks.'),
+    warnings: z.record(z.string(), z.array(text)).default({}).describe('Warnings of earlier tasks, by code.'),
     backup_age: int.nullable().default(null).describe('Age of the newest scheduled backup, in seconds.'),
     said: z.string().nullable().default(null).describe('Nodes and pods as JSON, from a server.'),
     asked: bool.default(true).describe('Whether the run includes a server.'),

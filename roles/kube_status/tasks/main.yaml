@@ -83,7 +83,12 @@
       chart: <%= kube_status_chart_problems %>
       scheduled-backup: <%= kube_status_schedules.problems %>
     backup_age: <%= kube_status_schedules.age %>
-    warnings: <%= [...kube_status_members.warnings ?? [], ...vars.kube_status_risks ?? [], ...kube_status_schedules.warnings, ...kubeFirewallWarnings(ansible_play_hosts, hostvars)] %>
+    warnings:
+      control-plane: <%= kube_status_members.warnings ?? [] %>
+      agent-token: <%= vars.kube_status_risks?.['agent-token'] ?? [] %>
+      plain-secrets: <%= vars.kube_status_risks?.['plain-secrets'] ?? [] %>
+      scheduled-backup: <%= kube_status_schedules.warnings %>
+      open-overlay: <%= kubeFirewallWarnings(ansible_play_hosts, hostvars) %>
     said: <%= kube_status_said %>
     asked: <%= kube_servers.some(host => ansible_play_hosts_all.includes(host)) %>
     agentless: <%= kube_status_members.agentless ?? [] %>

@@ -1,4 +1,12 @@
-import { commandText, hostList, optionText, type Problem, type Reason } from 'tsplay/kit'
+import {
+  commandText,
+  hostList,
+  optionText,
+  type Problem,
+  type Reason,
+  withCode,
+  withDefaultCode,
+} from 'tsplay/kit'
 import type { ClusterView, InventoryHost } from '../cluster/cluster-view.js'
 import type { Release } from '../cluster/releases.js'
 import type { Hosts } from '../cluster/types.js'
@@ -71,8 +79,7 @@ export interface Choice {
 }
 
 export interface Refused {
-  readonly problem: Reason | readonly Reason[]
-  readonly code: 'pool' | 'wrong-setting' | 'unidentified-host'
+  readonly problem: Problem | readonly Problem[]
 }
 
 export const nobody: Membership = {
@@ -80,7 +87,7 @@ export const nobody: Membership = {
   ...{ first: [], last: [], departed: [], peers: [], successors: [], kept: [] },
 }
 
-const badPool = (problem: Reason): Refused => ({ problem, code: 'pool' })
+export const badPool = (problem: Reason): Refused => ({ problem: withCode('pool', problem) })
 
 /** Finds what is wrong with a request before any host is contacted. */
 export function requestProblem(request: MembershipRequest): Refused | undefined {
@@ -89,7 +96,7 @@ export function requestProblem(request: MembershipRequest): Refused | undefined 
   const chosen = removes === 'old' ? dividePool(request) : choosePool(request)
   if ('problem' in chosen) return badPool(chosen.problem)
   const problem = sizesProblem(sizes, request)
-  return problem && { problem, code: removes === 'none' ? 'wrong-setting' : 'pool' }
+  return problem && { problem: withCode(removes === 'none' ? 'wrong-setting' : 'pool', problem) }
 }
 
 /** Decides who joins and who leaves, for every command. The request must have passed `requestProblem`. */
@@ -129,7 +136,7 @@ function withoutRemovals(unwanted: Hosts, members: Hosts): Choice {
 /** Nodes that are down leave first, because they would block etcd and the rule for versions. */
 function withoutDeparted(request: MembershipRequest, found: Found, surplus: Hosts): Choice | Refused {
   const { departed, problems, ...plan } = planDepartures({ ...request, ...found, surplus })
-  if (problems.length > 0) return { problem: problems, code: 'unidentified-host' }
+  if (problems.length > 0) return { problem: withDefaultCode('unidentified-host', problems) }
   const isDown = found.answering.length === 0 && found.hosts.some(({ identity }) => identity?.joined)
   const unknown =
     'no API server is reachable, so no node is removed: repeat the command once the cluster runs'

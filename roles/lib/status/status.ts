@@ -171,7 +171,7 @@ export interface StatusRequest extends NodeContext {
   /** The problems that earlier tasks have found, by code. */
   readonly problems?: Readonly<Record<string, readonly string[]>>
   readonly backupAge?: number | null
-  readonly warnings?: readonly string[]
+  readonly warnings?: Readonly<Record<string, readonly string[]>>
   /** Nodes and pods as JSON; null if no server answered. */
   readonly items: readonly ClusterItem[] | null
   /** Whether any server was queried. False if --limit excludes all servers, in which case the nodes are unknown. */
@@ -224,6 +224,10 @@ export function statusOf(request: StatusRequest) {
     ),
   ]
   const ofPods = ofCluster('pod', pods.map(podText))
+  const notices = [
+    ...ofCluster('zones', zoneWarnings(memberZones(nodes ?? [], request))),
+    ...Object.entries(request.warnings ?? {}).flatMap(([code, texts]) => ofCluster(code, texts)),
+  ].map(({ code, text }) => ({ code, text }))
   return {
     cluster,
     time: now.toISOString(),
@@ -240,7 +244,8 @@ export function statusOf(request: StatusRequest) {
     hosts,
     nodes_not_in_inventory: unlisted,
     pods_not_running: pods,
-    warnings: [...zoneWarnings(memberZones(nodes ?? [], request)), ...(request.warnings ?? [])],
+    warnings: notices.map(({ text }) => text),
+    notices,
     backup_age_seconds: request.backupAge ?? null,
     diagnoses,
     findings: withRemedies([...outage, ...ofHosts(checked), ...others, ...ofPods], diagnoses, state),

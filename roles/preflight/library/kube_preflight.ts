@@ -1,5 +1,5 @@
 import { defineControl, z } from 'tsplay'
-import { bool, int, text } from 'tsplay/kit'
+import { bool, int, text, withDefaultCode } from 'tsplay/kit'
 import { cgroupProblem } from 'tsplay/roles/lib/cluster/cgroups.js'
 import { modulesPackage } from 'tsplay/roles/lib/host/modules-package.js'
 import { clusterProblems, clusterWarnings } from 'tsplay/roles/lib/host/preflight/cluster.js'
@@ -153,6 +153,7 @@ export const kubePreflightModule = defineControl({
         problems: problems.filter((problem) => !given.skip.includes(problem.split(':')[0]!)),
         warnings,
       },
+      warnings: withDefaultCode('preflight', warnings),
     }
   },
 })

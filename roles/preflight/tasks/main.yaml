@@ -39,7 +39,3 @@
     code: unfit-host
     that: preflight_result.problems.length === 0
     problems: <%= preflight_result.problems %>
-
-- name: Report warnings
-  debug: { msg: <%= preflight_result.warnings %> }
-  when: preflight_result.warnings.length > 0

@@ -38,7 +38,10 @@ it('a cluster without encryption stays so, also on a new server, and status warn
   await cluster.tsplay(['apply', '--yes'])
   expect(await backupHasSecret()).toBe(true)
   plain = latestBackup(cluster)
-  expect(String((await cluster.status()).warnings)).toContain('not encrypted')
+  expect(await cluster.status()).toMatchObject({
+    warnings: expect.arrayContaining([expect.stringContaining('not encrypted')]),
+    notices: expect.arrayContaining([expect.objectContaining({ code: 'plain-secrets' })]),
+  })
 })
 
 it('a new cluster encrypts', async () => {

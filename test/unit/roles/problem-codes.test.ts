@@ -39,7 +39,11 @@ it('the catalogue has exactly the codes in use, each once', () => {
     // The module get_url gives this one.
     'download',
     ...captures(status.text, /(?:&& |[?:] \[?)\[\s*'([a-z-]+)',/g),
-    ...steps.flatMap((step) => entriesOf(child(step, 'kube_status', 'problems'))).map(({ key }) => key),
+    ...steps
+      .flatMap((step) =>
+        ['problems', 'warnings'].flatMap((key) => entriesOf(child(step, 'kube_status', key))),
+      )
+      .map(({ key }) => key),
   ])
   expect([...used].sort()).toEqual([consentCodes, problemCodes, warningCodes].flatMap(Object.keys).sort())
 })

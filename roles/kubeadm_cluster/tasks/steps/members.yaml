@@ -41,7 +41,7 @@
   run_once: true
 
 - name: Look for risks that the cluster has kept
-  set_fact: { kube_status_risks: "<%= kubeadmKeptRisks(kubeadm_servers, hostvars, kubeadm_cluster_config, hostvars[kubeadm_servers[0]].kubeadm_encrypt_secrets ?? null) %>" }
+  set_fact: { kube_status_risks: { plain-secrets: "<%= kubeadmKeptRisks(kubeadm_servers, hostvars, kubeadm_cluster_config, hostvars[kubeadm_servers[0]].kubeadm_encrypt_secrets ?? null) %>" } }
   run_once: true
 
 - include_role: { name: kubeadm_etcd, tasks_from: status }

@@ -69,6 +69,7 @@ export const samples: Readonly<Record<string, Sample>> = {
   k3s_etcdctl_mirror: { k3s_etcdctl_version: 'v3.5.21' },
   k3s_pod_security: { values: [null, { enforce: 'baseline' }] },
   k3s_upgrade_rollback: { k3s_changes_release: true, k3s_forgotten: true },
+  k3s_upgrade_snapshot: { facts: { k3s: { role: 'server', datastore: 'sqlite' } }, k3s_has_etcd: true },
   kubeadm_advertise_address: kubeadm,
   kubeadm_backup_retention: { kubeadm_node_name: 's1' },
   kubeadm_etcd_args: { kubeadm_etcd_addresses: { s1: '192.0.2.1' } },

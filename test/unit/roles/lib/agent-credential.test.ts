@@ -44,5 +44,5 @@ it.each([
     s: { k3s_actual: { role: 'server', settings }, k3s_user_config: { 'secrets-encryption': false } },
     a: { k3s_actual: { role: 'agent', token_kind: parseToken(token).kind } },
   }
-  expect(k3sKeptRisks(['s'], ['a'], hostvars as never)).toHaveLength(count)
+  expect(k3sKeptRisks(['s'], ['a'], hostvars as never)['agent-token']).toHaveLength(count)
 })

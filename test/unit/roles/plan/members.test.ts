@@ -78,12 +78,12 @@ it.each<[Partial<MembershipRequest>, object]>([
 it('removes no old node while a successor has not joined', () => {
   const replacing = { ...request, removes: 'old' as const, pool: 'gpu', replicas: 2, old: ['a1'] }
   expect(chooseMembers(replacing, { ...found, joined: true })).toMatchObject({
-    problem: expect.stringContaining('have not joined, or have failed: a3'),
+    problem: { code: 'pool', cause: expect.stringContaining('have not joined, or have failed: a3') },
   })
 })
 
 it('removes a named node despite a wrong size of a pool', () => {
   const sizes = [['none', 1]] as const
-  expect(requestProblem({ ...request, sizes })?.code).toBe('wrong-setting')
+  expect(requestProblem({ ...request, sizes })?.problem).toMatchObject({ code: 'wrong-setting' })
   expect(requestProblem({ ...request, sizes, removes: 'named' })).toBeUndefined()
 })
