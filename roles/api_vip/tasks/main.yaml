@@ -1,3 +1,7 @@
+# preflight has checked a new server, unless the role runs alone.
+- include_tasks: check.yaml
+  when: "!facts.api_vip && vars.api_vip_ping === undefined && vars.kube_operation === undefined"
+
 - name: Check that the addresses of all servers are known
   assert:
     code: unknown-address

@@ -42,6 +42,7 @@
   when: k3s_reset_has_work && !k3s_reset_has_other_kubelet
 
 - name: Delete k3s with its containers, configuration, certificates, datastore and local volumes
+  vars: { tsplay_changes: ['delete k3s with its containers, configuration, certificates, datastore and local volumes'] }
   k3s_reset_script: { action: remove, inputs: <%= k3s_reset_inputs %> }
   when: k3s_reset_has_work
   register: k3s_reset_result

@@ -39,5 +39,7 @@
   when: vars.k3s_start_only !== true
 
 - name: Schedule the backups
-  include_tasks: backups.yaml
-  when: (!k3s_has_etcd && !k3s_external_database) || facts.k3s.backup_timer === true
+  include_role: { name: k3s_backup, tasks_from: sqlite }
+  when:
+    - vars.k3s_start_only !== true
+    - (!k3s_has_etcd && !k3s_external_database) || facts.k3s.backup_timer === true

@@ -24,7 +24,8 @@
   copy: { src: <%= item %>, dest: '/etc/kubernetes/tsplay/backup/<%= item %>', mode: '0600' }
   loop: [save.sh, scheduled.sh]
 
-- import_tasks: command.yaml
+- include_role: { name: kube_backup, tasks_from: command }
+  vars: { kube_timer_scripts: /etc/kubernetes/tsplay/backup, kube_timer_command: <%= kubeadm_copy_command %> }
 
 - include_role: { name: kube_backup, tasks_from: timer }
   vars: { kube_timer_files: "<%= kubeadmTimerFiles(kubeadm_backup_timer, kubeadm_backup_timer_origin) %>" }

@@ -1,17 +1,21 @@
 import { pure } from 'tsplay'
 
-/** Returns the arguments for upload.sh, without the `kept` addons. kube-proxy needs `restart` because it reads its settings only at startup. */
+interface Addons {
+  readonly dns?: { readonly disabled?: boolean }
+  readonly proxy?: { readonly disabled?: boolean }
+}
+
+/**
+ * Returns the arguments of upload.sh: the addons that kubeadm writes again, and the word `restart` for kube-proxy, which reads
+ * its settings only at startup.
+ * @param kept the addons that the user has edited, and that kubeadm must leave alone
+ */
 export const kubeadmAddons = pure(
-  (
-    input: {
-      kubeadm_cluster_config: { dns?: { disabled?: boolean }; proxy?: { disabled?: boolean } }
-      kubeadm_restarts_proxy: boolean
-    },
-    kept: readonly string[] = [],
-  ) => {
-    const { dns, proxy } = input.kubeadm_cluster_config
-    const proxyArguments = input.kubeadm_restarts_proxy ? ['kube-proxy', 'restart'] : ['kube-proxy']
-    const enabled = [...(dns?.disabled ? [] : ['coredns']), ...(proxy?.disabled ? [] : proxyArguments)]
-    return enabled.filter((word) => !kept.includes(word))
+  ({ dns, proxy }: Addons, restartsProxy: boolean, kept: readonly string[] = []): string[] => {
+    const words: string[] = []
+    if (!dns?.disabled && !kept.includes('coredns')) words.push('coredns')
+    if (!proxy?.disabled && !kept.includes('kube-proxy')) words.push('kube-proxy')
+    if (!proxy?.disabled && restartsProxy) words.push('restart')
+    return words
   },
 )

@@ -2,7 +2,7 @@
 - name: Upload the cluster configuration
   kubeadm_step:
     src: upload.sh
-    argv: "<%= kubeadmAddons({ kubeadm_cluster_config, kubeadm_restarts_proxy: kubeadm_reloads_proxy }, vars.kubeadm_addon_plan?.kept) %>"
+    argv: "<%= kubeadmAddons(kubeadm_cluster_config, kubeadm_reloads_proxy, vars.kubeadm_addon_plan?.kept) %>"
     installation: <%= kubeadm_installation %>
   vars: { kubeadm_reloads_proxy: <%= vars.kubeadm_restarts_proxy ?? vars.kubeadm_plan.restarts_proxy %>, tsplay_changes: [change the ConfigMaps of kubeadm] }
   run_once: true

@@ -17,11 +17,8 @@ export type Access = Readonly<Record<(typeof accessVars)[number], ReturnType<typ
 
 export const noAccess = Object.fromEntries(accessVars.map((name) => [name, ''])) as Access
 
-/**
- * `resolve_access` fills unset variables from the environment, and exports KUBECONFIG if the task sets one. `make_private`
- * creates the directory `$private`, which is removed on exit. It keeps credentials in files and off the command line.
- */
-export const accessFunctions = `private=''
+/** Creates the directory `$private`, which is removed on exit. Credentials go into its files, and so stay off the command line. */
+const makePrivate = `private=''
 # shellcheck disable=SC2317 # called through eval
 make_private() {
   [ -z "$private" ] || return 0
@@ -29,7 +26,13 @@ make_private() {
   trap 'rm -rf -- "$private"' EXIT
   trap 'exit 143' HUP INT TERM
 }
-# shellcheck disable=SC2317 # called through eval
+`
+
+/**
+ * Fills the unset variables from the `K8S_AUTH_…` environment, as Ansible's modules do. Then it exports KUBECONFIG from the first of:
+ * an empty one, if a server and its credentials are given; the task's text; the task's files; `K8S_AUTH_KUBECONFIG`.
+ */
+const resolveAccess = `# shellcheck disable=SC2317 # called through eval
 resolve_access() {
   context=\${context:-\${K8S_AUTH_CONTEXT-}}
   server=\${server:-\${K8S_AUTH_HOST-}}
@@ -58,7 +61,9 @@ resolve_access() {
     require_kubeconfig
   fi
 }
-# kubectl and helm ignore a missing file in KUBECONFIG, and would then connect to a different server.
+`
+
+const requireKubeconfig = `# kubectl and helm ignore a missing file in KUBECONFIG, and would then connect to a different server.
 # shellcheck disable=SC2317 # called through eval
 require_kubeconfig() {
   export KUBECONFIG
@@ -70,7 +75,10 @@ require_kubeconfig() {
   printf '%s\\n' "the kubeconfig file $KUBECONFIG does not exist" >&2
   exit 1
 }
-# shellcheck disable=SC2317 # called through eval
+`
+
+/** Names the file that kubectl would use by itself, so that a second file can be put before it. */
+const defaultKubeconfig = `# shellcheck disable=SC2317 # called through eval
 default_kubeconfig() {
   [ -z "\${KUBECONFIG-}" ] || return 0
   if [ -e "\${HOME-}/.kube/config" ]; then export KUBECONFIG="$HOME/.kube/config"
@@ -78,6 +86,8 @@ default_kubeconfig() {
   fi
 }
 `
+
+export const accessFunctions = makePrivate + resolveAccess + requireKubeconfig + defaultKubeconfig
 
 /** Defines `host_kubectl`, which runs the host's kubectl, or else `k3s kubectl`, with the task's connection settings. */
 export const hostKubectlFunction = `${accessFunctions}# shellcheck disable=SC2317 # called through eval

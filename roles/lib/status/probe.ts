@@ -35,15 +35,8 @@ export interface HostProbe {
   readonly hasStalledCache?: boolean
 }
 
-export const probeScript = shellScript(
-  'kube-status-probe',
-  'probe',
-  ['unit', 'paths', 'datastore', 'runtime', 'gateway', 'limit'],
-  `${diskFunction}${gatewayFunction}PATH=$PATH:/usr/sbin:/sbin
-eval "set -- $paths"
-for path; do [ ! -e "$path" ] || disk "$path"; done
-ip -o address show scope global 2>/dev/null | sed -n 's/.* inet6\\{0,1\\} \\([^ /]*\\).*/address \\1/p'
-if [ -d /run/systemd/system ]; then
+/** Prints `restarts`, `started` and `runtime`. */
+const serviceLines = `if [ -d /run/systemd/system ]; then
   echo "restarts $(systemctl show -P NRestarts "$unit")"
   echo "started $(systemctl show -P ExecMainStartTimestampMonotonic "$unit") $(cut -d ' ' -f 1 /proc/uptime)"
   if [ -n "$runtime" ] && [ "$(systemctl show -P LoadState "$runtime")" = loaded ]; then
@@ -52,9 +45,10 @@ if [ -d /run/systemd/system ]; then
 elif [ -n "$runtime" ] && [ -e "/etc/init.d/$runtime" ]; then
   if rc-service "$runtime" status >/dev/null 2>&1; then echo "runtime $runtime active"; else echo "runtime $runtime inactive"; fi
 fi
-pattern='^([EF][0-9]{4} |Error: )'
-if [ "$unit" = kubelet ]; then
-  manifests=/etc/kubernetes/manifests
+`
+
+/** Prints `node-ip`, `peer`, `restoring`, and `component NAME STATE ORIGIN ERROR` for each static pod. */
+const kubeadmLines = `  manifests=/etc/kubernetes/manifests
   { systemctl cat kubelet; cat /var/lib/kubelet/kubeadm-flags.env; } 2>/dev/null | sed -n '/^ *#/d; s/.*--node-ip=\\([^ "]*\\).*/node-ip \\1/p'
   sed -n 's/^ *- --listen-peer-urls=/peer /p' "$manifests/etcd.yaml" 2>/dev/null
   ! grep -qsx -e 'begun restore' -e 'rebuilding yes' /etc/kubernetes/tsplay/state || echo 'restoring yes'
@@ -69,11 +63,27 @@ if [ "$unit" = kubelet ]; then
       sort | tail -n 1 | cut -d ' ' -f 4- | cut -c 1-300)
     echo "component $name $state $origin $last"
   done
-else
-  systemctl is-active --quiet "$unit" 2>/dev/null || pattern="$pattern|not a member of the etcd cluster"
+`
+
+/** Prints `restoring` and `peer`. For a k3s that does not run, it also keeps the line of the log that `formerPeer` reads. */
+const k3sLines = `  systemctl is-active --quiet "$unit" 2>/dev/null || pattern="$pattern|not a member of the etcd cluster"
   [ ! -e /etc/rancher/k3s/.tsplay-restore ] || echo 'restoring yes'
   sed -n 's/^advertise-client-urls: /peer /p' "$datastore/etcd/config" 2>/dev/null
-fi
+`
+
+/** Prints lines of the form `KEY VALUE`, and after `== log` the lines of the service's log that match `pattern`. */
+export const probeScript = shellScript(
+  'kube-status-probe',
+  'probe',
+  ['unit', 'paths', 'datastore', 'runtime', 'gateway', 'limit'],
+  `${diskFunction}${gatewayFunction}PATH=$PATH:/usr/sbin:/sbin
+eval "set -- $paths"
+for path; do [ ! -e "$path" ] || disk "$path"; done
+ip -o address show scope global 2>/dev/null | sed -n 's/.* inet6\\{0,1\\} \\([^ /]*\\).*/address \\1/p'
+${serviceLines}pattern='^([EF][0-9]{4} |Error: )'
+if [ "$unit" = kubelet ]; then
+${kubeadmLines}else
+${k3sLines}fi
 [ -z "$gateway" ] || echo "etcd $(etcd maintenance/status '{}' | tail -n 1)"
 echo '== log'
 { journalctl -q -u "$unit" -n 1000 --since=-5min -o cat --no-pager || tail -n 300 "/var/log/$unit.log"; } 2>/dev/null |
@@ -89,6 +99,18 @@ function formerPeer(log: string): string[] {
   return found.split(' ').flatMap((member) => (member.startsWith(`${name}=`) ? member : []))
 }
 
+/** Reads `MICROSECONDS UPTIME`. A container may have its own uptime, which gives no age. */
+function ageOf(line: string): number | undefined {
+  const [startMicros = 0, uptime = 0] = line.split(' ').map(Number)
+  const age = Math.round(uptime - startMicros / 1e6)
+  return startMicros > 0 && age >= 0 ? age : undefined
+}
+
+function componentOf(line: string): HostProbe['components'][number] {
+  const [name = '', state, origin, ...error] = line.split(' ')
+  return { name, runs: state === 'runs', edited: origin === 'edited', error: error.join(' ') || null }
+}
+
 export function parseProbe(output: string): HostProbe {
   const [head = '', log = ''] = output.split(/^== log$/m)
   const values = (key: string) =>
@@ -96,11 +118,9 @@ export function parseProbe(output: string): HostProbe {
   const [unit, state] = values('runtime')[0]?.split(' ') ?? []
   const etcd = parseMemberStatus(values('etcd')[0] ?? '')
   const errors = log.split('\n').filter(Boolean).slice(-1)
-  const [startMicros = 0, uptime = 0] = values('started')[0]?.split(' ').map(Number) ?? []
-  // A container may have its own uptime.
-  const age = Math.round(uptime - startMicros / 1e6)
+  const startedSecondsAgo = ageOf(values('started')[0] ?? '')
   return {
-    ...(startMicros > 0 && age >= 0 && { startedSecondsAgo: age }),
+    ...(startedSecondsAgo !== undefined && { startedSecondsAgo }),
     disks: parseDisks(head),
     addresses: values('address'),
     configured: [
@@ -115,15 +135,7 @@ export function parseProbe(output: string): HostProbe {
     runtime: unit && state ? { unit, state } : null,
     restarts: Number(values('restarts')[0]) || 0,
     log: { cause: kubeletCause(errors.at(-1) ?? ''), errors },
-    components: values('component').map((line) => {
-      const [name, state, origin, ...error] = line.split(' ')
-      return {
-        name: name!,
-        runs: state === 'runs',
-        edited: origin === 'edited',
-        error: error.join(' ') || null,
-      }
-    }),
+    components: values('component').map(componentOf),
     etcd,
     ...(values('restoring').length > 0 && { restoring: true }),
   }

@@ -9,29 +9,36 @@ const maxConcurrentBatches = 50
 /** Trials stop after this many in a row finish no batch: they gain nothing when every batch has changes. */
 const maxFailedTrials = 2
 
-/** Runs the batches of a play in order, but checks unchanged batches in parallel. Returns true if the run must end. */
+/**
+ * Runs the batches of a play in order. Before a batch, it tries that one and the next ones at the same time, without changes.
+ * Those that turn out to need none are finished. Returns true if the run must end.
+ */
 export async function runBatches(run: Run, batches: readonly Batch[], runBatch: RunBatch): Promise<boolean> {
+  // A trial passes its own view of the run, and a copy of the batch.
   const runOne = (view: Run, batch: Batch, index: number): Promise<boolean> => {
     const hosts = batch.hosts.map((host) => host.name)
     if (batches.length > 1) view.emit({ type: 'batch_started', hosts, index: index + 1, of: batches.length })
     return runBatch(view, batch)
   }
-  let next = 0
+  let done = 0
   let failedTrials = 0
-  while (next < batches.length && !run.stop.aborted) {
-    const first = next
-    const candidates = withinForks(batches.slice(first, first + maxConcurrentBatches), run.options.forks)
-    if (run.options.prefetch && candidates.length > 1 && failedTrials < maxFailedTrials) {
-      next += await finishUnchanged(run, candidates, (view, batch, index) =>
-        runOne(view, batch, first + index),
+  while (done < batches.length && !run.stop.aborted) {
+    const start = done
+    const tried = withinForks(batches.slice(start, start + maxConcurrentBatches), run.options.forks)
+    const isWorthTrial = run.options.prefetch && tried.length > 1 && failedTrials < maxFailedTrials
+    if (isWorthTrial) {
+      const unchanged = await finishUnchanged(run, tried, (view, copy, offset) =>
+        runOne(view, copy, start + offset),
       )
-      failedTrials = next === first ? failedTrials + 1 : 0
-      if (next === first + candidates.length || run.stop.aborted) continue
+      done += unchanged
+      failedTrials = unchanged === 0 ? failedTrials + 1 : 0
+      if (unchanged === tried.length || run.stop.aborted) continue
     }
-    const batch = batches[next]!
-    if (await runOne(run, batch, next)) return true
+    // This batch has a change, or was not tried.
+    const batch = batches[done]!
+    if (await runOne(run, batch, done)) return true
     if (batch.end.play) return false
-    next++
+    done++
   }
   return false
 }

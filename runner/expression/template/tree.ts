@@ -26,9 +26,9 @@ import { compileText, type TextOptions } from './text.js'
  * Errors are reported, and a string with an error compiles to null.
  */
 export function compileNode(node: Node, report: Report, options: TextOptions = {}): Compiled {
-  // Do not cache constants.
-  if (node.kind === 'scalar' && (node.mark || options.jinja === 'data' || !mayHoldTemplate(node.value)))
-    return node.mark ? compileMarked(node) : constant(scalarValue(node, options), node.span)
+  if (node.kind === 'scalar' && node.mark) return compileMarked(node)
+  const isLiteral = node.kind === 'scalar' && (options.jinja === 'data' || !mayHoldTemplate(node.value))
+  if (isLiteral) return constant(scalarValue(node, options), node.span)
   return memoByJinjaMode[options.jinja ?? 'error'](node, report, (each) => compileOnce(node, each, options))
 }
 
@@ -44,6 +44,7 @@ function mayHoldTemplate(value: unknown): boolean {
 }
 
 const fileOf = (node: Node) => node.span.file
+/** A node is compiled once for each meaning that Jinja's tags can have in it. Literals are cheaper to compile again. */
 const memoByJinjaMode = {
   error: reportingMemo<Node, Compiled>(fileOf),
   inventory: reportingMemo<Node, Compiled>(fileOf),
@@ -68,9 +69,15 @@ function compileScalar(node: Node & { kind: 'scalar' }, report: Report, options:
     : cacheIfReadsHostvars(Object.assign(compiled, { written: node.value }), node.value)
 }
 
+/** Gives the value of one item or entry. */
+type ReadPart = (part: Compiled) => unknown
+
+/** Puts a list or an object together from the values of its parts. */
+type Build = (read: ReadPart) => unknown
+
 function compileItems(node: Node & { kind: 'sequence' }, report: Report, options: TextOptions): Compiled {
   const items = node.items.map((item) => compileNode(item, report, options))
-  const build = (read: ReadPart) => items.map(read).filter((value) => value !== omit)
+  const build: Build = (read) => items.map(read).filter((value) => value !== omit)
   return compound(node, items, build)
 }
 
@@ -79,7 +86,7 @@ function compileEntries(node: Node & { kind: 'mapping' }, report: Report, option
   const entries = node.entries.map(
     (entry) => [typedKey(entry), compileNode(entry.value, report, options)] as const,
   )
-  const build = (read: ReadPart) =>
+  const build: Build = (read) =>
     mappingOf(
       entries.map(([key, value]) => [key, read(value)] as const).filter(([, value]) => value !== omit),
     )
@@ -91,8 +98,9 @@ function compileEntries(node: Node & { kind: 'mapping' }, report: Report, option
 const emptyScope: Scope = { lookup: () => undefined, names: () => [] }
 
 /** Compiles a list or an object. The result is constant if all its parts are. */
-function compound(node: Node, parts: readonly Compiled[], build: (read: ReadPart) => unknown): Compiled {
+function compound(node: Node, parts: readonly Compiled[], build: Build): Compiled {
   if (parts.every((part) => part.constant)) {
+    // toPlain is faster, but would turn a float such as 8.0 into an integer.
     const hasFloats = parts.some((part) => part.constant?.exact !== undefined)
     return constant(seal(hasFloats ? build((part) => part.evaluate(emptyScope)) : toPlain(node)), node.span)
   }
@@ -106,22 +114,23 @@ function compound(node: Node, parts: readonly Compiled[], build: (read: ReadPart
   }
 }
 
-type ReadPart = (part: Compiled) => unknown
-
-/** @throws PartialValueError if a part is undefined */
-function evaluateParts(build: (read: ReadPart) => unknown, scope: Scope): unknown {
-  let first: EvaluationError | undefined
+/**
+ * Evaluates all parts, also after an undefined one, because Jinja may read only the defined ones.
+ * @throws PartialValueError with the first error and the rest of the value, if a part is undefined
+ */
+function evaluateParts(build: Build, scope: Scope): unknown {
+  let firstError: EvaluationError | undefined
   const value = build((part) => {
     try {
       return part.evaluate(scope)
     } catch (error) {
       const isPartial = error instanceof PartialValueError && !error.isOfVariable
       if (!isPartial && !(error instanceof UndefinedValueError)) throw error
-      first ??= error
+      firstError ??= error
       return isPartial ? error.partial : new Undefined('a member', false, error)
     }
   })
-  if (first) throw new PartialValueError(first, value)
+  if (firstError) throw new PartialValueError(firstError, value)
   return seal(value)
 }
 

@@ -10,8 +10,9 @@ import {
   readOpenrc,
   showOpenrc,
 } from './openrc.js'
+import { planUnit, type UnitChanges } from './systemd-plan.js'
 import { readStatus, showUnit, systemdTools, type UnitSpec, type UnitState } from './systemd-probe.js'
-import { applyUnit, planUnit, type UnitChanges, unitFields } from './systemd-unit.js'
+import { applyUnit, unitFields } from './systemd-unit.js'
 
 const args = z
   .strictObject({

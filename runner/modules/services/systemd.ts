@@ -1,8 +1,9 @@
 import { z } from 'zod'
 import { defineModule } from '../kit/module.js'
 import { bool, name, seconds } from '../kit/schema.js'
+import { planUnit } from './systemd-plan.js'
 import { probeUnit, type UnitSpec } from './systemd-probe.js'
-import { applyUnit, planUnit, unitFields } from './systemd-unit.js'
+import { applyUnit, unitFields } from './systemd-unit.js'
 
 const args = z
   .strictObject({

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { failures } from '../roles/play.js'
-import { folder, localFile, run } from './cluster.js'
+import { folder, k3s, localFile, run } from './cluster.js'
 
 interface Case {
   readonly hosts?: string
@@ -12,7 +12,7 @@ interface Case {
 /** The public roles that work on a cluster. k3s_docker, k3s_rootless and node_conformance have their own hosts and tests. */
 const roles: Readonly<Record<string, Case>> = {
   ...{ preflight: {}, node_prep: {}, container_runtime: {}, cgroup_driver: {}, firewall: {} },
-  api_vip: { hosts: 'server', vars: { api_vip: '192.0.2.9', api_vip_interface: 'host0' }, check: true },
+  api_vip: { hosts: 'server', vars: { api_vip: k3s.address('server-1').replace(/\d+$/, '9') }, check: true },
   k3s_server: { hosts: 'server' },
   k3s_agent: { hosts: 'agent' },
   ...{ k3s_upgrade: {}, k3s_certificates: {}, kube_addons: {}, kube_node: {}, kube_status: {} },

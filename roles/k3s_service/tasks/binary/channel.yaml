@@ -1,1 +1,0 @@
-- import_role: { name: k3s_cluster, tasks_from: channel }

@@ -1,1 +1,0 @@
-- include_role: { name: kube_remove, tasks_from: reset }
