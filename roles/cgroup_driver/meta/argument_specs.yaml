@@ -1,6 +1,6 @@
 argument_specs:
   main:
-    short_description: Configures the same cgroup driver for the kubelet and the container runtime.
+    short_description: Gives the kubelet and the container runtime the same cgroup driver.
     options:
       containerd_cni_bin_dir: { type: path, description: 'Directory of the CNI plugins for containerd and CRI-O. Default: the directory of k3s.' }
       containerd_cni_conf_dir: { type: path, description: 'Directory of the CNI configuration for containerd and CRI-O. Default: the directory of k3s.' }

@@ -1,6 +1,6 @@
 argument_specs:
   main:
-    short_description: 'Configures the container runtime of a node: the containerd of k3s, or another runtime.'
+    short_description: Installs and configures the container runtime of a node.
     options:
       containerd_config_extra: { type: str, context: { distribution: k3s }, description: 'TOML to add to the configuration of the containerd of k3s.' }
       containerd_config_template: { type: str, context: { distribution: k3s }, description: 'A Go template that replaces the whole configuration of the containerd of k3s.' }

@@ -1,6 +1,6 @@
 argument_specs:
   main:
-    short_description: Opens the ports that k3s nodes need between each other.
+    short_description: Opens the ports between nodes, and enforces the lists of sources.
     options:
       manage_firewall: { type: bool, default: true, description: Whether tsplay configures the firewall. }
       firewall_enable: { type: bool, default: false, description: 'Whether to enable a firewall on hosts without an active one. It allows the SSH port, and is undone if no new login succeeds.' }

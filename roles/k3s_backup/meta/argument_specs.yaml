@@ -1,6 +1,6 @@
 argument_specs:
   main:
-    short_description: Copies a snapshot of the datastore, the token and the configuration of the servers to your machine.
+    short_description: Copies the datastore, the token and the configuration of k3s to your machine.
     options:
       backup_dir: { type: path, default: backups next to the inventory, description: 'Directory on your machine for the backups: <backup_dir>/<cluster_context>/<time>.' }
       keep: { type: int, default: 0, description: Number of backups of this cluster to keep on your machine; 0 keeps all. Directories that you have renamed are not counted or deleted. }

@@ -1,6 +1,6 @@
 argument_specs:
   main:
-    short_description: Shows when the certificates of a node expire, and replaces them.
+    short_description: Shows when the certificates of k3s expire, and replaces them and the CAs.
     options:
       min_days: { type: int, default: 0, description: Fail if a certificate expires within this number of days. }
       all: { type: bool, default: false, context: { distribution: any }, description: 'Show every certificate. By default, the table has the first certificate and the first CA of each host to expire, and all that expire within min_days.' }

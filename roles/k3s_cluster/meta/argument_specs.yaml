@@ -1,6 +1,6 @@
 argument_specs:
   main:
-    short_description: Variables and task files that all roles of a k3s cluster share.
+    short_description: Has the settings of k3s, and its steps for the shared roles.
     options:
       k3s_version: { type: str, description: 'The k3s version, such as v1.37.2+k3s1. Without it and k3s_channel, nodes keep their current version.' }
       k3s_channel: { type: str, description: 'Without k3s_version: install the newest version of a channel, which is stable, latest or a minor version such as v1.37. If the lookup fails, a running cluster keeps its version.' }
@@ -20,7 +20,7 @@ argument_specs:
       systemd_dir: { type: path, default: /etc/systemd/system, description: The directory of the systemd unit. }
       k3s_files: { type: dict, default: {}, no_log: true, description: 'Files for k3s settings, such as an audit policy. The keys are file names in /etc/rancher/k3s/files, the values are text, or data that is written as YAML.' }
       k3s_bin_dir: { type: path, default: /usr/local/bin, description: 'The directory of the binary. By default, an installed k3s keeps its own.' }
-      k3s_servicelb: { type: bool, description: "For a host: whether ServiceLB uses it. If any host has true or a pool, hosts without a value are not used." }
+      k3s_servicelb: { type: bool, description: "For a host: whether ServiceLB uses it. If any host has true or a pool, hosts without a value are not used. To remove the labels after you have deselected all hosts, set it to false." }
       k3s_servicelb_pool: { type: raw, context: { types: [str, list] }, description: 'For a host: its ServiceLB pool, or a list of pools (k3s versions since September 2026). Services select a pool with the label svccontroller.k3s.cattle.io/lbpool.' }
       k3s_pod_security:
         type: dict

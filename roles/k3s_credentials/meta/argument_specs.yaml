@@ -1,4 +1,7 @@
 argument_specs:
+  main:
+    short_description: Changes the token of k3s, and the encryption of Secrets.
+    options: {}
   encryption:
     short_description: Shows whether Secrets are encrypted in the datastore, enables encryption, and rotates the key.
     options:

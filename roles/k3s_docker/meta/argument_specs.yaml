@@ -1,6 +1,6 @@
 argument_specs:
   main:
-    short_description: Creates, resizes and removes a k3s cluster of containers on one Docker host.
+    short_description: Runs a k3s cluster in containers on one Docker host.
     options:
       k3s_docker_name: { type: str, default: k3s, description: 'Name of the cluster and its network, and the start of the names of its containers.' }
       k3s_docker_state: { type: str, default: present, choices: [present, absent], description: 'absent removes the cluster and its data.' }

@@ -1,6 +1,6 @@
 argument_specs:
   main: &main
-    short_description: Stops, starts, restarts and reboots nodes so that etcd keeps quorum.
+    short_description: Stops, starts or restarts k3s, or reboots its host.
     options:
       power: { type: str, choices: [stopped, started, restarted, rebooted], description: 'The state of k3s, or of the host. Required.' }
       kill: { type: bool, default: false, description: 'With stopped: also stop the containers, and remove their mounts, network namespaces and interfaces.' }

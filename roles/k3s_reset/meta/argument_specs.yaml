@@ -1,6 +1,6 @@
 argument_specs:
   main:
-    short_description: Removes everything that the other roles have installed on a host.
+    short_description: Uninstalls k3s from a host, and deletes its data.
     options:
       k3s_stop_timeout: { type: int, default: 120, description: 'Time limit for stopping the service, in seconds. systemd kills a hung k3s after 90.' }
       k3s_umount_timeout: { type: int, default: 15, description: 'Time limit for unmounting a file system, in seconds. After two attempts, it is unmounted with umount -l.' }

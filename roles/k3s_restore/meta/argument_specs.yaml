@@ -1,6 +1,6 @@
 argument_specs:
   main:
-    short_description: Restores a cluster from a backup, from a snapshot, or from the data of a remaining server.
+    short_description: Restores a k3s cluster from a backup, a snapshot or a remaining server.
     options:
       backup: { type: path, context: { distribution: any }, description: 'A backup directory on your machine, created by backup.yaml. Relative paths start in the current directory.' }
       snapshot: { type: str, description: 'Instead of a backup: the name of an etcd snapshot, or latest. snapshots.yaml lists the snapshots.' }

@@ -1,6 +1,6 @@
 argument_specs:
   main:
-    short_description: "Runs a k3s server without root, as a systemd user service. Experimental, as in k3s."
+    short_description: Runs one k3s server without root. Experimental, as in k3s.
     options:
       k3s_rootless_user: { type: str, description: 'The user who runs k3s; not root. Default: the user who logs in.' }
       k3s_rootless_args: { type: str, default: '', description: 'Additional arguments for k3s server. Do not include the token: every user of the host could read it.' }

@@ -1,6 +1,6 @@
 argument_specs:
   main:
-    short_description: Configures and runs k3s on one host. k3s_server and k3s_agent use it.
+    short_description: Installs, configures and runs k3s on one host.
     options:
       k3s_config: { type: dict, required: true, description: The content of /etc/rancher/k3s/config.yaml. }
       k3s_start_timeout: { type: int, default: 300, description: 'Time limit for starting the service, in seconds.' }

@@ -1,4 +1,4 @@
 argument_specs:
   main:
-    short_description: Checks whether nodes can change to another version or configuration, and upgrades existing nodes.
+    short_description: Checks that k3s nodes can change to another version or configuration.
     options: {}

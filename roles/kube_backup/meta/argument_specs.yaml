@@ -1,6 +1,6 @@
 argument_specs:
   main:
-    short_description: Gives a new backup on your machine its name, and deletes old backups of the same cluster.
+    short_description: Names, lists, schedules and deletes the backups of both distributions.
     options:
       cluster_backup_interval: { type: str, context: { place: servers }, description: 'How often each server saves a backup on its own disk, such as 30m, 6h, 1d or 7d; or off. Default: 12h.' }
       cluster_backup_retention: { type: int, context: { place: servers }, description: 'Number of these backups that each server keeps; 0 keeps all. Default: 7, or kubeadm_backup_retention; k3s with etcd: its own setting, or 5.' }

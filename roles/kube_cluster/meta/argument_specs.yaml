@@ -1,6 +1,6 @@
 argument_specs:
   main:
-    short_description: Connects the shared roles with the distribution of the cluster.
+    short_description: Reads the hosts and the cluster, and calls the steps of its distribution.
     options: {}
   skip:
     short_description: Excludes agents that do not respond from the run.

@@ -1,6 +1,6 @@
 argument_specs:
   main:
-    short_description: Variables that all distributions share. It has no tasks.
+    short_description: Has the settings and modules that all distributions share.
     options:
       distribution: { type: raw, context: { types: [str], place: first server }, description: 'kubeadm for a kubeadm cluster. With any other value, or none, the cluster is k3s.' }
       server_group: { type: str, default: server, context: { place: all }, description: The group of the servers. }

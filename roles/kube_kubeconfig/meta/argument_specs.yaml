@@ -1,6 +1,6 @@
 argument_specs:
   main:
-    short_description: Adds the cluster to a kubeconfig on your machine.
+    short_description: Adds the cluster to a kubeconfig on your machine, and gives users access.
     options:
       kubeconfig: { type: path, default: ~/.kube/config, description: 'The kubeconfig on your machine. The cluster is added as the context cluster_context.' }
       use_context: { type: bool, default: false, description: 'Make the cluster the current context. In a new file, this is always done.' }

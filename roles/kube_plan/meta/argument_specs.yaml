@@ -1,6 +1,6 @@
 argument_specs:
   main:
-    short_description: Ends a run in check mode with its plan. It changes nothing.
+    short_description: Chooses the hosts that join and leave, and makes the plan of an operation.
     options: {}
   members:
     short_description: Plans which hosts join the cluster and which leave it. Changes nothing.

@@ -1,6 +1,6 @@
 argument_specs:
   main: &main
-    short_description: Reboot a node, after its pending updates
+    short_description: Reboots a node, and installs the updates of its packages.
     options:
       drain: { type: bool, description: Drain the node first. Otherwise it is only cordoned. }
       min_uptime: { type: int, description: Skip hosts that have been up for fewer seconds. }

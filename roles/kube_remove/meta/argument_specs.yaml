@@ -1,6 +1,6 @@
 argument_specs:
   main:
-    short_description: Removes nodes from a cluster without losing etcd quorum. Runs on all servers.
+    short_description: Removes nodes from a cluster, without losing the quorum of etcd.
     options:
       cluster_remove_names: { type: list, elements: str, default: [], description: 'Nodes to remove: names of nodes or of hosts.' }
       cluster_remove_force: { type: bool, default: false, description: 'Continue if draining takes too long, or if etcd would keep quorum but not survive another failure.' }

@@ -1,4 +1,4 @@
 argument_specs:
   main:
-    short_description: Take one node out of service, change it, and wait until it works again
+    short_description: Takes one node out of service, changes it, and waits until it works again.
     options: {}

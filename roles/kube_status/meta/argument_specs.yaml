@@ -1,6 +1,6 @@
 argument_specs:
   main:
-    short_description: "Shows the state of the cluster, and how it differs from the inventory. It changes nothing."
+    short_description: Shows the state of the cluster, and how it differs from the inventory.
     options:
       status_file: { type: path, description: 'File on your machine to write the status to, as JSON.' }
       strict: { type: bool, default: false, description: Fail if there is a problem. }

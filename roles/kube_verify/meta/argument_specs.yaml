@@ -1,6 +1,6 @@
 argument_specs:
   main:
-    short_description: Tests each node, and the pod network between all nodes.
+    short_description: Tests each node, and the pod network between the nodes.
     options:
       cluster_verify_checks:
         type: list

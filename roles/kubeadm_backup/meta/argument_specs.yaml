@@ -1,6 +1,6 @@
 argument_specs:
   main:
-    short_description: Copies an etcd snapshot and the keys of a kubeadm cluster to your machine.
+    short_description: Backs up and restores a kubeadm cluster.
     options:
       backup_dir: { type: path, default: backups next to the inventory, description: 'Directory on your machine for the backups: <backup_dir>/<cluster_context>/<time>.' }
       keep: { type: int, default: 0, description: 'Number of backups of this cluster to keep on your machine; 0 keeps all.' }

@@ -1,6 +1,6 @@
 argument_specs:
   main:
-    short_description: Variables of a kubeadm cluster. It has no main tasks.
+    short_description: Has the settings of kubeadm, plans its changes, and adopts its nodes.
     options:
       kubeadm_version: { type: str, description: 'The Kubernetes version, such as v1.37.2. Required; v1.32 or later.' }
       kubeadm_pod_network: { type: str, default: flannel, choices: [flannel, calico, bridge, none], description: 'The pod network. none: your manifests or charts install one.' }

@@ -1,6 +1,6 @@
 argument_specs:
   main:
-    short_description: Writes the configuration of kubeadm. Its other task files create, join, change and upgrade nodes.
+    short_description: Installs, joins, changes, upgrades and resets a kubeadm node.
     options: {}
   addons:
     short_description: Installs the pod network, manifests and charts of a kubeadm cluster.

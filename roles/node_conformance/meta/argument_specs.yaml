@@ -1,6 +1,6 @@
 argument_specs:
   main:
-    short_description: Runs the node conformance test of Kubernetes on a host that is not in a cluster.
+    short_description: Runs Kubernetes' node conformance test on a host outside a cluster.
     options:
       conformance_image: { type: str, default: 'registry.k8s.io/node-test:0.2', description: The image of the test. }
       conformance_focus: { type: str, description: 'Run only the tests that match this regular expression. Default: that of the image.' }

@@ -1,6 +1,6 @@
 argument_specs:
   main:
-    short_description: Configures the kernel, the boot settings and the packages of a host for k3s.
+    short_description: Prepares the kernel, the boot settings and the packages of a host.
     options:
       node_prep_modules: { type: list, elements: str, default: [overlay, br_netfilter], description: 'Kernel modules to load, now and at boot.' }
       node_prep_sysctls: { type: dict, default: {}, description: 'Additional kernel settings. They override the settings of the role.' }

@@ -1,6 +1,6 @@
 argument_specs:
   main:
-    short_description: Checks that the hosts can form a cluster, before anything is changed.
+    short_description: Checks that the hosts can form a cluster, and changes nothing.
     options:
       preflight_skip:
         type: list

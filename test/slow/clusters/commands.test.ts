@@ -38,13 +38,48 @@ const run = (name: string, ...args: string[]) =>
 const order =
   'apply plan status kubeconfig addons patch scale secrets-encryption token certificates backup backups snapshots restore reset'
 
-const commands = [
-  ...new Set(
-    roleExamples.flatMap(({ text }) =>
-      [...text.matchAll(/^tsplay (?!init|.*-i )(.*?) *(?:#.*)?$/gm)].map(([, words]) => words!),
-    ),
-  ),
+/** The usual forms of the commands. The examples of the roles' READMEs are added to them. */
+const forms = [
+  'apply -e cgroup_driver_drain=true',
+  'apply --discard-settings',
+  'apply',
+  'plan --diff',
+  'plan',
+  'status',
+  'status -o json',
+  'kubeconfig --kubeconfig ./shop.yaml --use-context',
+  'kubeconfig --for-user alice --revoke',
+  'addons',
+  'patch --check',
+  'patch',
+  'scale',
+  'scale --pool gpu --replicas 5',
+  'secrets-encryption',
+  'secrets-encryption --enable',
+  'secrets-encryption --rotate',
+  'token --save-token ./token',
+  'certificates --min-days 30',
+  'certificates --rotate',
+  'certificates --ca-dir ./rotate-ca',
+  'certificates --service-account-key',
+  'backup --keep-backups 30',
+  'backup',
+  'backups -o json',
+  'snapshots',
+  'restore backups/shop/2026-03-01T040000Z',
+  'restore --snapshot latest',
+  'restore --from server-2 --lost server-1,server-3',
+  'restore --snapshot latest --confirm shop',
+  'restore backups/shop/2026-03-01T040000Z --confirm shop',
+  'reset --confirm shop',
+  'reset --confirm shop --limit agent-3',
+  `reset --confirm shop -e '{"k3s_reset_also": ["cni"]}'`,
+  'reset --check',
 ]
+const examples = roleExamples.flatMap(({ text }) =>
+  [...text.matchAll(/^tsplay (?!init|.*-i )(.*?) *(?:#.*)?$/gm)].map(([, words]) => words!),
+)
+const commands = [...new Set([...forms, ...examples])]
 const rank = (command: string) =>
   order.indexOf(command.split(' ')[0]!) + (/^reset --confirm shop($| -e)/.test(command) ? 0.5 : 0)
 
@@ -88,7 +123,7 @@ afterAll(async () => {
 })
 
 // The stand-in runs no containers and has no RBAC. The steps `verify` and `person` run these on real clusters.
-const runnable = commands.filter((command) => !/^verify|--role edit/.test(command))
+const runnable = commands.filter((command) => !command.startsWith('verify'))
 
 it.each(runnable.sort((a, b) => rank(a) - rank(b)))('%s runs, also with --check', async (command) => {
   for (const [pattern, make] of situations) if (pattern.test(command)) await make()
