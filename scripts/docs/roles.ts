@@ -1,24 +1,22 @@
-import { readdirSync, readFileSync } from 'node:fs'
-import type { ArgumentOption } from '../../runner/modules/control/validate-argument-spec.js'
-import { toPlain } from '../../runner/syntax/read.js'
-import { parseYaml } from '../../runner/syntax/yaml.js'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { shippedRolesIn } from '../../runner/library/find.js'
+import { type DocumentedRole, documentedRole } from '../../runner/library/role-options.js'
+import { diskFiles } from '../../runner/syntax/files.js'
 
-const repoRoot = new URL('../../', import.meta.url)
-const read = (path: string): string => readFileSync(new URL(path, repoRoot), 'utf8')
+const folder = fileURLToPath(new URL('../../roles', import.meta.url))
 
-/** Returns the names of the shipped roles, except those that only provide modules. */
-export const shippedRoles = (): string[] =>
-  readdirSync(new URL('roles/', repoRoot)).filter(
-    (role) => !['lib', 'names.json', 'README.md'].includes(role),
-  )
+export const shippedRoles = (): string[] => shippedRolesIn(folder, diskFiles())
 
-export function optionsOf(role: string): Record<string, ArgumentOption> {
-  const path = `roles/${role}/meta/argument_specs.yaml`
-  const node = parseYaml({ path, text: read(path) }, ({ message }) => {
-    throw new Error(`${path}: ${message}`)
-  })
-  const { argument_specs } = toPlain(node!) as {
-    argument_specs: { main: { options?: Record<string, ArgumentOption> } }
-  }
-  return argument_specs.main.options ?? {}
-}
+/** The roles that users' playbooks may call. docs/role-code.md says what a later version keeps of them. */
+export const publicRoles: readonly string[] = [
+  ...['preflight', 'node_prep', 'container_runtime', 'cgroup_driver', 'firewall', 'api_vip'],
+  ...['node_conformance', 'k3s_server', 'k3s_agent', 'k3s_upgrade', 'k3s_reset', 'k3s_rootless'],
+  ...['k3s_docker', 'k3s_backup', 'k3s_certificates', 'k3s_power', 'kube_addons', 'kube_bundle'],
+  ...['kube_kubeconfig', 'kube_node', 'kube_reboot', 'kube_remove', 'kube_rolling', 'kube_status'],
+]
+
+export const docsOf = (role: string): DocumentedRole => documentedRole(join(folder, role), diskFiles())
+
+/** Returns the settings of all entry points of a role. */
+export const optionsOf = (role: string): DocumentedRole['options'] => docsOf(role).options

@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
+import { shippedRoles } from '../../../scripts/docs/roles.js'
 import { pages } from '../../../scripts/docs.js'
 
 const root = new URL('../../../', import.meta.url)
@@ -11,9 +12,13 @@ it.each(Object.keys(pages))('%s is up to date (npm run docs)', (path) => {
 
 const manual = readdirSync(new URL('docs', root)).filter((name) => name.endsWith('.md'))
 
-it('the README and the manual have at most 46,000 words', () => {
-  const text = ['README.md', ...manual.map((name) => `docs/${name}`)].map(read).join('\n')
-  expect(text.match(/\S+/g)!.length).toBeLessThanOrEqual(46_000)
+it("the README, the manual and the roles' READMEs have at most 50,000 words", () => {
+  const paths = [
+    ...['README.md', 'roles/README.md'],
+    ...manual.map((name) => `docs/${name}`),
+    ...shippedRoles().map((role) => `roles/${role}/README.md`),
+  ]
+  expect(paths.map(read).join('\n').match(/\S+/g)!.length).toBeLessThanOrEqual(50_000)
 })
 
 it('the contents of the manual link to each page', () => {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { playbookCommand } from '../../../runner/cli/playbook-commands.js'
-import { shippedRoles } from '../../../scripts/docs/roles.js'
+import { publicRoles, shippedRoles } from '../../../scripts/docs/roles.js'
 
 const repoRoot = new URL('../../../', import.meta.url)
 const roles = shippedRoles()
@@ -21,6 +21,10 @@ const runsPlaybook = (lines: string): boolean =>
 describe.each(roles)('the README of %s', (role) => {
   const path = `roles/${role}/README.md`
   const text = readFileSync(new URL(path, repoRoot), 'utf8')
+
+  it('says so if the role is internal', () => {
+    expect(text.includes('This role is internal.')).toBe(!publicRoles.includes(role))
+  })
 
   it('has a YAML or command-line example', () => {
     const examples = blocksOf(text).filter(({ language, lines }) =>
