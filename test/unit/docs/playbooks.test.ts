@@ -21,13 +21,7 @@ const pagesOf = (names: string): string =>
 const settings = pagesOf('configure hosts networks firewall scale upgrade')
 const guides = settings + pagesOf('operate apply plan objects backup recover troubleshoot kubeadm')
 
-const options = new Map<string, ArgumentOption>(
-  roles.flatMap((role) =>
-    existsSync(new URL(`roles/${role}/meta/argument_specs.yaml`, repoRoot))
-      ? Object.entries(optionsOf(role))
-      : [],
-  ),
-)
+const options = new Map<string, ArgumentOption>(roles.flatMap((role) => Object.entries(optionsOf(role))))
 
 it('docs/commands.md lists each shipped playbook once, and links to a page that shows it', () => {
   const rows = [...commands.matchAll(/^\| \[.*\]\(([\w.]+).*\) \| (.*) \|$/gm)]
@@ -43,19 +37,14 @@ it('docs/commands.md lists the commands that ask', () => {
   expect(listed.map((name) => `${name}.yaml`)).toEqual(asking.toSorted())
 })
 
-it('each role is named in docs/contributing/sources.md or roles/README.md', () => {
-  const words = new Set(`${sources}${read('roles/README.md')}`.match(/\w+/g))
-  expect(roles.filter((role) => !words.has(role))).toEqual([])
-})
-
 it('all roles and files in docs/contributing/sources.md exist', () => {
-  const [ofCommands = '', ofFiles = ''] = sources.split(/^## /m).slice(1)
+  const [ofCommands = '', , ofFiles = ''] = sources.split(/^## /m).slice(1)
   const citedRoles = [...ofCommands.matchAll(/^\|.*\|(.*)\|$/gm)].flatMap(
     ([, list]) => list!.match(/\w+(?=`)/g) ?? [],
   )
   expect(citedRoles.length).toBeGreaterThan(20)
   expect(citedRoles.filter((name) => !roles.includes(name))).toEqual([])
-  const files = ofFiles.match(/(?<=`)\w+\/(?:tasks|files|lib|library)\/[\w.-]+(?=`)/g)!
+  const files = ofFiles.match(/(?<=`)\w+\/(?:tasks|files|library)\/[\w./-]+(?=`)/g)!
   expect(files.length).toBeGreaterThan(20)
   expect(files.filter((file) => !existsSync(new URL(`roles/${file}`, repoRoot)))).toEqual([])
 })

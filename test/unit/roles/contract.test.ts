@@ -75,7 +75,7 @@ it.each(['k3s', 'kubeadm'])('kube_cluster includes every step of %s', (distribut
   expect(readdirSync(`${roles}${distribution}_cluster/tasks/steps`)).toEqual(included)
 })
 
-it('the README lists the steps', () => {
-  const listed = namesIn(read('kube_cluster/README.md'), /^\| `([a-z-]+)` \|/gm)
+it('docs/contributing/distributions.md lists the steps', () => {
+  const listed = namesIn(read('../docs/contributing/distributions.md'), /^\| `([a-z-]+)` \|/gm)
   expect(listed.map((step) => `${step}.yaml`).sort()).toEqual(steps.toSorted())
 })
