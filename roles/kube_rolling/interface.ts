@@ -21,7 +21,7 @@ export interface Params {
   kube_resume: TaskFile
   kube_since?: number | null
   kube_checkpoint?: Checkpoint | null
-  /** The turn of this host in the play's phase. kube_state computes it. */
+  /** The turn of this host in the play's phase. kube_common computes it. */
   kube_planned_turn?: Turn | null
 }
 

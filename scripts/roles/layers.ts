@@ -64,7 +64,7 @@ function importsOf(file: SourceFile): Use[] {
 }
 
 /** Returns the roles that a file includes, imports, lists or depends on, each with its task file. */
-export const includesOf = oncePerFile((file): (Use & { readonly tasks: string })[] =>
+const includesOf = oncePerFile((file): (Use & { readonly tasks: string })[] =>
   stepsOf(file).flatMap((step) => {
     const include = child(step, 'include_role') ?? child(step, 'import_role')
     const to = textOf(child(include, 'name') ?? child(step, 'role') ?? step)

@@ -77,7 +77,7 @@
       changed_when: ansible_check_mode || /^changed/m.test(kube_leaving_stopped.stdout ?? '')
       register: kube_leaving_stopped
 
-    # A remaining server runs tasks/leave.yaml of the distribution's role.
+    # A remaining server runs tasks/steps/leave.yaml of the distribution's role.
     - name: Delete the Nodes, with their etcd members and node passwords
       include_role: { name: kube_cluster, tasks_from: steps/leave }
   always:

@@ -6,7 +6,7 @@ kubeadm_etcd_archive: etcd-<%= kubeadm_etcd_release %>-linux-<%= kubeadm_etcd_ar
 kubeadm_etcd_installation: { bin: '/opt/tsplay-etcd/<%= kubeadm_etcd_release %>', timeout: <%= kubeadm_timeout %> }
 kubeadm_etcd_request_limit: <%= 5 * cluster_timeout_factor %>
 
-# The settings of this host's member (Wanted in lib/types.ts).
+# The settings of this host's member (Wanted in lib/kubeadm/etcd/types.ts).
 kubeadm_etcd_wanted: <%= kubeadmEtcdWanted(inventory_hostname, kubeadm_etcd_addresses[inventory_hostname], kubeadm_etcd_release, kubeadm_etcd_args) %>
 
 # The CA of etcd in cluster_ca_dir, or null.

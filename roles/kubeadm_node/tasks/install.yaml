@@ -1,4 +1,4 @@
-# These tasks do not affect a running node. Its kubelet is switched later, by tasks/activate.yaml.
+# These tasks do not affect a running node. Its kubelet is switched later, by install/activate.yaml.
 - name: Record the role of the host
   kubeadm_step: { after: { role: <%= kubeadm_wanted.role %> }, installation: <%= kubeadm_installation %> }
   when: facts.kubeadm.role !== kubeadm_wanted.role

@@ -32,7 +32,7 @@ k3s_service_files: <%= [...k3s_fixed_files.filter(file => file.used), ...k3s_ext
 # The kube-apiserver admission config, which sets the default Pod Security Standard for namespaces.
 k3s_admission: <%= k3sAdmission({ k3s_pod_security }) %>
 
-# The input of k3sDue: see lib/change.ts. upgrade.yaml sets k3s_keeps_files.
+# The input of k3sDue: see lib/k3s/service/change.ts. upgrade.yaml sets k3s_keeps_files.
 k3s_found:
   actual: <%= facts.k3s %>
   service: <%= vars.k3s_state %>

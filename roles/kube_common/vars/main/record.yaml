@@ -40,7 +40,7 @@ kube_cni_dirs: <%= vars[kube_distribution + '_cni_dirs'] %>
 # The CA files of a server: see Layout in lib/pki/authorities.ts. Available without facts.
 kube_authorities: <%= vars[kube_distribution + '_authorities'] %>
 
-# The listening ports of this host: NodePorts in lib/ports.ts.
+# The listening ports of this host: NodePorts in lib/cluster/ports.ts.
 kube_ports: <%= vars[kube_distribution + '_ports'] %>
 
 # { pods, services, node_ports, domain, manager_args }

@@ -1,4 +1,4 @@
-# k3s_person is the request, from tasks/options.yaml.
+# k3s_person is the request, from tasks/user/options.yaml.
 k3s_person_kubectl: <%= [...kube_kubectl_argv, `--request-timeout=${30 * cluster_timeout_factor}s`] %>
 k3s_person_objects: <%= vars.k3s_person_query_results.results.flatMap(result => fromJson(result.stdout || '{"items":[]}').items) %>
 k3s_person_context: <%= vars.k3s_person.user %>@<%= cluster_context %>

@@ -15,7 +15,7 @@ kubeadm_schedule: >-
   <%= kubeBackupSchedule(kubeadm_has_etcd || kubeadm_has_etcd_hosts || vars.kubeadm_backup_schedule ? { interval: vars.cluster_backup_interval, retention: vars.cluster_backup_retention, command: vars.cluster_backup_command, calendar: vars.kubeadm_backup_schedule } : { interval: 'off' }) %>
 kubeadm_has_etcd_hosts: <%= kubeadm_etcd_hosts.length > 0 && !kubeadmJoinedStacked(kube_own_facts) %>
 
-# The node's own settings if tsplay has not configured it (Found in lib/found.ts), or null. They override the inventory.
+# The node's own settings if tsplay has not configured it (Found in lib/kubeadm/found.ts), or null. They override the inventory.
 kubeadm_found: <%= kube_own_facts?.kubeadm?.found ?? null %>
 # The recorded state of this host, or the initial state that the adoption has computed in this run.
 kubeadm_state: <%= vars.kubeadm_adoption?.states?.[inventory_hostname] ?? facts.kubeadm.state %>
@@ -42,7 +42,7 @@ kubeadm_cluster_document: >-
     kubeadm_cluster_config, kubeadm_url, api_vip, kubeadm_pod_subnet, kubeadm_service_subnet, kubeadm_dns_domain, kubeadm_image_repository,
     kubeadm_encrypt_secrets: kubeadm_encrypts, kubeadm_etcd_addresses
   }) %>
-# All settings that determine the configuration of this node (NodeSettings in lib/types.ts).
+# All settings that determine the configuration of this node (NodeSettings in lib/kubeadm/types.ts).
 kubeadm_settings:
   server: <%= kube_is_server %>
   name: <%= kubeadm_wanted_name %>
@@ -69,7 +69,7 @@ kubeadm_settings:
   labels: <%= kubeKubeletLabels({ kube_wanted_labels }) %>
   taints: >-
     <%= kubeWantedTaints({ cluster_node_taints, kube_own_taints }) ?? [] %>
-# The state that this host should have after the run (NodeState in lib/types.ts).
+# The state that this host should have after the run (NodeState in lib/kubeadm/types.ts).
 kubeadm_wanted: <%= kubeadmWantedState({ kubeadm_settings }) %>
 
 kubeadm_ready_timeout: <%= kubeadm_timeout %>
