@@ -34,7 +34,7 @@ const asInManual = (text: string): string =>
     // The headings of those settings.
     .replace(/^(?:(?:agent|server)-\d(?:, )?)+\n(?! {2}[-+~?] )/gm, '')
     .replace(/^Done in .*\n/m, '')
-    .replace(/v1\.3\d\.\d(?=\+k3s)/g, 'v1.37.1')
+    .replace(/v1\.3\d\.\d(?=\+k3s)/g, 'v1.37.2')
     .replaceAll('debian', 'ubuntu')
 
 /** Fills the code block after each `<!-- screen: NAME -->` with the command of a transcript that has `# screen: NAME`. */

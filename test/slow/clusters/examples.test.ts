@@ -71,7 +71,7 @@ function completed(role: string, text: string): string {
   const part =
     given.k3s_cluster ??
     (given.vars ? given : given.server || given.agent ? { children: given } : { vars: given })
-  const vars = role.startsWith('kubeadm_') ? { distribution: 'kubeadm', kubeadm_version: 'v1.37.1' } : {}
+  const vars = role.startsWith('kubeadm_') ? { distribution: 'kubeadm', kubeadm_version: 'v1.37.2' } : {}
   const server = given.server?.hosts ? {} : { hosts: { '10.0.0.11': null } }
   return stringify({ k3s_cluster: combine({ children: { server }, vars }, part) })
 }
