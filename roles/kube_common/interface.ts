@@ -55,8 +55,6 @@ export interface Variables {
   kube_is_node: boolean
   kube_is_server: boolean
   kube_joining: Hosts
-  kube_joining_agents: Hosts
-  kube_joining_servers: Hosts
   kube_kubectl: string
   kube_kubectl_argv: readonly string[]
   kube_kubectl_host: string

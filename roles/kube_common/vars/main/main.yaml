@@ -20,8 +20,6 @@ kube_declared_sizes: <%= kubePoolSizes({ groups, hostvars, server_group, agent_g
 kube_spare: <%= groups.kube_spare ?? [] %>
 # The hosts, grouped by their action in scale.yaml and remove-node.yaml. Idle hosts are not nodes, and do not join.
 kube_joining: <%= groups.kube_join ?? [] %>
-kube_joining_servers: <%= kube_joining.filter(host => groups[server_group].includes(host)) %>
-kube_joining_agents: <%= kube_joining.filter(host => !groups[server_group].includes(host)) %>
 kube_leaving: <%= groups.kube_leave ?? [] %>
 kube_removers: "<%= groups.kube_removes ? kube_hosts : [] %>"
 kube_staying: <%= kubeStaying({ groups }) %>
