@@ -23,8 +23,12 @@
   include_tasks: rejoin.yaml
   when: k3s_found.rejoins && !ansible_check_mode
 
-- name: Switch to the wanted binary, and start or restart k3s
-  include_tasks: restart.yaml
+- name: Switch to the wanted binary
+  include_tasks: switch.yaml
+  when: k3s_due.start !== null
+
+- name: Start or restart k3s
+  include_tasks: start.yaml
   when: k3s_due.start !== null
 
 # Also runs if an earlier run has started k3s, and then failed here.

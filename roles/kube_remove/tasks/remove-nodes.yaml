@@ -32,6 +32,7 @@
       run_once: true
       when: kube_removal_drains.length > 1
 
+    # Runs `kubectl drain` on a server: see roles/lib/kubernetes/node-plan.ts.
     - name: Drain the nodes
       k8s_node: { name: <%= item.name %>, drain: <%= item.drain %>, uncordon_if_killed: <%= kube_removal_cordons.own %>, kubectl: <%= kube_kubectl %>, timeout: <%= 60 * cluster_timeout_factor %> }
       delegate_to: <%= kube_removal.api_host %>
@@ -77,7 +78,7 @@
       changed_when: ansible_check_mode || /^changed/m.test(kube_leaving_stopped.stdout ?? '')
       register: kube_leaving_stopped
 
-    # A remaining server runs tasks/steps/leave.yaml of the distribution's role.
+    # A remaining server runs tasks/steps/leave.yaml of k3s_cluster or kubeadm_cluster.
     - name: Delete the Nodes, with their etcd members and node passwords
       include_role: { name: kube_cluster, tasks_from: steps/leave }
   always:

@@ -152,6 +152,7 @@ function withoutDeparted(request: MembershipRequest, found: Found, surplus: Host
   }
 }
 
+/** Existing nodes stay, and the last hosts without volumes leave first: see `surplusHosts`. */
 function resized(
   request: MembershipRequest,
   found: Found,

@@ -18,12 +18,13 @@ async function expiringJobs(site: Site): Promise<void> {
   await expectJobRuns(site, 'migrate', 2)
   const failing = expiringJob('migrate', '1', { completions: 1, activeDeadlineSeconds: 1 })
   const endless = expiringJob('endless', '1', { completions: 1 })
-  expect(await site.fails(manifests(failing))).toContain('Job default/migrate has failed')
-  await expectJobRuns(site, 'migrate', 3)
-  expect(await site.apply({ ...manifests(failing, endless), cluster_addons_wait_timeout: 1 })).toMatch(
+  for (const runs of [3, 4]) {
+    expect(await site.fails(manifests(failing))).toContain('Job default/migrate has failed')
+    await expectJobRuns(site, 'migrate', runs)
+  }
+  expect(await site.apply({ ...manifests(endless), cluster_addons_wait_timeout: 1 })).toMatch(
     /result of Job default\/endless is unknown.*rerun.jobs/,
   )
-  await expectJobRuns(site, 'migrate', 4)
   await site.kubectl('delete job endless')
 }
 

@@ -28,5 +28,3 @@
 - name: Save the data before it moves to etcd
   include_role: { name: k3s_upgrade, tasks_from: database }
   when: k3s_upgrade_snapshot && facts.k3s.role === 'server' && facts.k3s.datastore === 'sqlite' && k3s_has_etcd
-
-- import_tasks: start.yaml
