@@ -1,4 +1,4 @@
-import { readAnsibleSettings } from '../../app/options/ansible-settings.js'
+import { type AnsibleSettings, readAnsibleSettings } from '../../app/options/ansible-settings.js'
 import { journalFolder } from '../../app/options/journal-folder.js'
 import { type OptionRow, optionTable } from '../../app/options/option-table.js'
 import { fieldOf, readOptions } from '../../app/options/options.js'
@@ -29,6 +29,8 @@ export function configCommand(
       const ansibleValue = ansible.options[name]
       if (ansibleValue !== undefined)
         return [name, formatSetting(name, ansibleValue), ansible.origins?.[name] ?? 'Ansible']
+      if (name === 'host-key-checking' && !ansible.checksHostKeys)
+        return [name, 'off', keyCheckOrigin(ansible)]
       if (name === 'journal') return [name, journalFolder() ?? 'none', journalOrigin(env)]
       const variable = name === 'keep-connections' && env.TSPLAY_KEEP_CONNECTIONS && 'TSPLAY_KEEP_CONNECTIONS'
       return [name, formatSetting(name, options[fieldOf(name, row)]), variable || 'default']
@@ -43,6 +45,9 @@ export function configCommand(
     stdout.write(`${name.padEnd(widths[0]!)}  ${value.padEnd(widths[1]!)}  ${origin}\n`)
   return exitCodes.ok
 }
+
+const keyCheckOrigin = ({ origins }: AnsibleSettings): string =>
+  origins?.['defaults.host_key_checking'] ?? origins?.['ssh_connection.host_key_checking'] ?? 'Ansible'
 
 function journalOrigin(env: NodeJS.ProcessEnv): string {
   return env.TSPLAY_JOURNAL ? 'TSPLAY_JOURNAL' : env.XDG_STATE_HOME ? 'XDG_STATE_HOME' : 'default'

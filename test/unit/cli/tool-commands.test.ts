@@ -142,11 +142,14 @@ describe('tsplay init', () => {
 })
 
 it('tsplay config prints each setting with its origin, but no variables', () => {
-  const cwd = temporaryFolder({ 'ansible.cfg': '[defaults]\nforks = 7\nremote_user = admin\n' })
+  const cwd = temporaryFolder({
+    'ansible.cfg': '[defaults]\nforks = 7\nremote_user = admin\nhost_key_checking = False\n',
+  })
   const out = commandContext(cwd)
   const env = { ANSIBLE_REMOTE_USER: 'eve', TSPLAY_JOURNAL: 'none' }
   expect(configCommand(['-b', '-e', 'token=sesame'], env, out)).toBe(0)
   expect(out.text()).toMatch(/^forks +7 +.*ansible.cfg:2:1$/m)
+  expect(out.text()).toMatch(/^host-key-checking +off +.*ansible.cfg:4:1$/m)
   expect(out.text()).toMatch(/^user +eve +ANSIBLE_REMOTE_USER$/m)
   expect(out.text()).toMatch(/^become +true +command line$/m)
   expect(out.text()).toMatch(/^become-method +sudo +default$/m)
