@@ -31,6 +31,7 @@
       when: kubeadm_install === 'packages'
 
     - name: Remove the binaries, pod network and configuration
+      vars: { tsplay_changes: ["remove the binaries, pod network and configuration"] }
       kubeadm_step: { src: uninstall.sh, argv: [<%= kubeadm_bin_dir %>], installation: <%= kubeadm_installation %> }
 
 - name: Remove the rules of the firewall

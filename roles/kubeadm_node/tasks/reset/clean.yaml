@@ -1,4 +1,5 @@
 - name: Remove the pods, the keys and the data of the node
+  vars: { tsplay_changes: ["remove the pods, the keys and the data of the node"] }
   kubeadm_step:
     src: clean.sh
     argv: [<%= kubeadm_found?.socket ?? kubeadm_runtime_wanted %>]
