@@ -72,6 +72,10 @@
   import_playbook: shared/joined.yaml
   when: kube_operation.changes === 'joins'
 
+- name: Uncordon the upgraded nodes, and say what to set in the inventory
+  import_playbook: shared/upgraded.yaml
+  when: kube_operation.changes === 'version'
+
 # Working nodes leave last, so that their pods can move to those that have joined.
 - name: Drain, remove and wipe the nodes that leave last
   import_playbook: shared/remove-last.yaml
@@ -84,7 +88,7 @@
 
 - name: Complete the plan, and show the result
   import_playbook: shared/result.yaml
-  when: "['none', 'departed'].includes(kube_operation.removes)"
+  when: kube_operation.removes === 'departed' || (kube_operation.removes === 'none' && kube_operation.changes === 'none')
 
 - name: Show the workloads that are not back after a repair
   import_playbook: shared/workloads.yaml

@@ -8,7 +8,6 @@
   become: true
   any_errors_fatal: true
   vars: { k3s_keeps_marks: <%= kube_operation.changes === 'version' %> }
-  roles: [k3s_cluster]
   tasks:
     - include_role: { name: k3s_server, tasks_from: compare }
       when: [&all kube_operation.changes === 'all', kube_is_server]
@@ -18,7 +17,7 @@
 
     - import_role: { name: k3s_service, tasks_from: compare }
       vars: { k3s_keeps_files: true }
-      when: &version kube_operation.changes === 'version'
+      when: kube_operation.changes === 'version'
 
     - include_role: { name: kube_addons, tasks_from: traefik }
       vars: { kube_traefik_applies: <%= kube_operation.addons %> }
@@ -32,20 +31,8 @@
         - *all
         - inventory_hostname === k3s_manifest_host && hostvars[k3s_first_server].k3s_due?.change.action === 'create' && !k3s_external_database
 
-# A new cluster starts in parallel once its first server is up; etcd admits one member at a time. Later plays wait for each node.
-# The starts of servers are staggered: of two simultaneous requests to join, etcd drops one, and k3s repeats it only after 20 s.
-- name: Start the servers of a new cluster
-  hosts: <%= k3s_early_servers %>
-  become: true
-  serial: 1
-  any_errors_fatal: true
-  roles: [k3s_cluster, { role: k3s_server, vars: { k3s_start_only: true }, when: *all }]
-
-- name: Start the agents of a new cluster
-  hosts: <%= k3s_early_agents %>
-  become: true
-  any_errors_fatal: true
-  roles: [k3s_cluster, { role: k3s_agent, vars: { k3s_start_only: true }, when: *all }]
+- import_playbook: create.yaml
+  when: *all
 
 - name: Save the data before an upgrade
   vars: { kube_phase: k3s-snapshot }
@@ -76,16 +63,3 @@
   any_errors_fatal: <%= kube_operation.changes !== 'joins' %>
   tasks:
     - import_role: { name: k3s_agent, tasks_from: *tasks }
-
-- name: Uncordon nodes left cordoned by an interrupted upgrade
-  hosts: "<%= kube_operation.changes === 'version' ? k3s_hosts : [] %>"
-  become: true
-  roles: [k3s_cluster]
-  tasks:
-    - include_role: { name: kube_node }
-      vars: { kube_wanted_labels: {}, cluster_node_taints: null, kube_origin: null }
-      when: *version
-
-    - include_role: { name: kube_addons, tasks_from: traefik/result }
-      vars: { kube_traefik_applies: false }
-      when: [*version, "inventory_hostname === ansible_play_hosts[0] && !ansible_check_mode"]

@@ -44,15 +44,3 @@
 - import_playbook: routes.yaml
   vars: { kubeadm_routed_hosts: <%= kube_future_nodes %> }
   when: *joins
-
-- name: Uncordon nodes that an interrupted run has drained
-  hosts: "<%= kube_operation.changes === 'version' ? kubeadm_hosts : [] %>"
-  become: true
-  gather_facts: false
-  roles: [kubeadm_cluster]
-  tasks:
-    - meta: end_host
-      when: "!kubeadm_is_joined"
-
-    - include_role: { name: kube_node }
-      when: kube_operation.changes === 'version'

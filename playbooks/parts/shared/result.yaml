@@ -29,11 +29,3 @@
     - import_role: { name: kube_plan, tasks_from: make }
       vars: { kube_request: { batch: 0, phases: ["<%= kubeMarksPhase(kube_spec, kube_state, ansible_play_hosts) %>"] } }
       when: kube_operation.changes === 'none'
-
-- name: Compare the version with the inventory
-  hosts: "<%= kube_operation.changes === 'version' ? kube_hosts : [] %>"
-  gather_facts: false
-  roles: [kube_cluster]
-  tasks:
-    - name: Say what to set in the inventory
-      kube_version_advice: { setting: <%= kube_distribution %>_version }

@@ -6,8 +6,12 @@ import {
   mebibytes,
   parseDisks,
   spaceProblems,
-} from 'tsplay/roles/lib/cluster/disks.js'
-import { gatewayCommand, gatewayFunction, parseMemberStatus } from 'tsplay/roles/lib/cluster/etcd-gateway.js'
+} from 'tsplay/roles/lib/cluster/datastore/disks.js'
+import {
+  gatewayCommand,
+  gatewayFunction,
+  parseMemberStatus,
+} from 'tsplay/roles/lib/cluster/datastore/etcd-gateway.js'
 import { kubectl } from 'tsplay/roles/lib/kubernetes/args.js'
 
 const args = z.strictObject({

@@ -1,6 +1,11 @@
 import { defineModule, ModuleFailure, z } from 'tsplay'
 import { int, joinWords, outputText, path, refusal, shellScript, sumBy } from 'tsplay/kit'
-import { diskFunction, freeSpace, parseDisks, spaceProblems } from 'tsplay/roles/lib/cluster/disks.js'
+import {
+  diskFunction,
+  freeSpace,
+  parseDisks,
+  spaceProblems,
+} from 'tsplay/roles/lib/cluster/datastore/disks.js'
 
 const script = shellScript(
   'kube-space',

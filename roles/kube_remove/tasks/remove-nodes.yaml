@@ -78,7 +78,7 @@
       changed_when: ansible_check_mode || /^changed/m.test(kube_leaving_stopped.stdout ?? '')
       register: kube_leaving_stopped
 
-    # A remaining server runs tasks/steps/leave.yaml of k3s_cluster or kubeadm_cluster.
+    # A remaining server runs tasks/steps/leave.yaml of the distribution's role NAME_cluster.
     - name: Delete the Nodes, with their etcd members and node passwords
       include_role: { name: kube_cluster, tasks_from: steps/leave }
   always:

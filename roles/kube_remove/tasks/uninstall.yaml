@@ -12,6 +12,6 @@
     - name: Name the step
       set_fact: { tsplay_step: [wipe, <%= inventory_hostname %>] }
 
-    # This runs k3s_reset, or tasks/reset.yaml of kubeadm_node, as tsplay reset does.
+    # This runs the same tasks as tsplay reset.
     - name: Reset the host
       include_role: { name: kube_cluster, tasks_from: steps/wipe }

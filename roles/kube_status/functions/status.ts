@@ -1,6 +1,6 @@
 import { pure } from 'tsplay'
 import type { Results as DistributionResults } from 'tsplay/roles/kube_cluster/interface.js'
-import type { Distribution } from 'tsplay/roles/lib/cluster/etcd-gateway.js'
+import type { Distribution } from 'tsplay/roles/lib/cluster/datastore/etcd-gateway.js'
 import type {
   Hosts,
   HostVars,

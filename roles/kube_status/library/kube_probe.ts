@@ -1,6 +1,6 @@
 import { defineModule, z } from 'tsplay'
 import { bool, joinWords, outputText, path, seconds, text } from 'tsplay/kit'
-import { gatewayCommand } from 'tsplay/roles/lib/cluster/etcd-gateway.js'
+import { gatewayCommand } from 'tsplay/roles/lib/cluster/datastore/etcd-gateway.js'
 import { kubectl } from 'tsplay/roles/lib/kubernetes/args.js'
 import { parseProbe, probeScript } from 'tsplay/roles/lib/status/probe.js'
 

@@ -9,7 +9,7 @@ import {
   withDefaultCode,
   wrongSetting,
 } from 'tsplay/kit'
-import { minorOfEtcd, missedEtcdStep } from '../cluster/etcd.js'
+import { minorOfEtcd, missedEtcdStep } from '../cluster/datastore/etcd.js'
 import { allServersProblems } from '../plan/rules/servers.js'
 import type { Member } from './members.js'
 import { differs, type Plan, type PlannedHost, type PlanRequest } from './plan.js'

@@ -96,7 +96,8 @@ export function requestProblem(request: MembershipRequest): Refused | undefined 
   const chosen = removes === 'old' ? dividePool(request) : choosePool(request)
   if ('problem' in chosen) return badPool(chosen.problem)
   const problem = sizesProblem(sizes, request)
-  return problem && { problem: withCode(removes === 'none' ? 'wrong-setting' : 'pool', problem) }
+  if (problem === undefined) return undefined
+  return removes === 'none' ? { problem: withCode('wrong-setting', problem) } : badPool(problem)
 }
 
 /** Decides who joins and who leaves, for every command. The request must have passed `requestProblem`. */

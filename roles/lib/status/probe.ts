@@ -1,6 +1,6 @@
 import { shellScript } from 'tsplay/kit'
-import { type Disk, diskFunction, parseDisks } from '../cluster/disks.js'
-import { gatewayFunction, type MemberStatus, parseMemberStatus } from '../cluster/etcd-gateway.js'
+import { type Disk, diskFunction, parseDisks } from '../cluster/datastore/disks.js'
+import { gatewayFunction, type MemberStatus, parseMemberStatus } from '../cluster/datastore/etcd-gateway.js'
 import type { EmptyToken } from '../cluster/types.js'
 import { kubeletCause } from './diagnosis/kubelet.js'
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs'
-import { gatewayCommand } from '../../../roles/lib/cluster/etcd-gateway.js'
+import { gatewayCommand } from '../../../roles/lib/cluster/datastore/etcd-gateway.js'
 import { stateOf } from '../../lab/lab.js'
 import { filterTraffic } from '../../lab/network.js'
 import { labFiles } from '../../lab/paths.js'

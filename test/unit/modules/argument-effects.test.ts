@@ -39,8 +39,8 @@ const sources = new Map(
 function codeOf(entry: string): string {
   const files = new Set([entry])
   for (const file of files)
-    for (const [, path] of sources.get(file)?.matchAll(/from '(\.[^']+)\.js'/g) ?? [])
-      files.add(resolve(dirname(file), `${path}.ts`))
+    for (const [, path] of sources.get(file)?.matchAll(/from '((?:\.|tsplay\/roles)[^']+)\.js'/g) ?? [])
+      files.add(resolve(dirname(file), `${path!.replace(/^tsplay/, root)}.ts`))
   return [...files]
     .map((file) => sources.get(file) ?? '')
     .join('\n')

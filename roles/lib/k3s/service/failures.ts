@@ -1,5 +1,5 @@
 import { commandText } from 'tsplay/kit'
-import { damagedDatastore, isDamage } from '../../cluster/damaged-datastore.js'
+import { damagedDatastore, isDamage } from '../../cluster/datastore/damage.js'
 import { tokenCopies } from '../../ownership/k3s/empty-token.js'
 
 /** A known k3s failure and its remedy. */

@@ -1,4 +1,4 @@
-import { minorOfEtcd, missedEtcdStep } from '../../cluster/etcd.js'
+import { minorOfEtcd, missedEtcdStep } from '../../cluster/datastore/etcd.js'
 import { isOlder, type Release } from '../../cluster/releases.js'
 
 /** The etcd version embedded in k3s, starting at each release. Only versions that restrict upgrades are listed. */

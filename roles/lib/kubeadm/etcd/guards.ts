@@ -8,7 +8,7 @@ import {
   withDefaultCode,
   wrongSetting,
 } from 'tsplay/kit'
-import { minorOfEtcd, missedEtcdStep } from '../../cluster/etcd.js'
+import { minorOfEtcd, missedEtcdStep } from '../../cluster/datastore/etcd.js'
 import { answerOf, hasMember, labelOf } from './look.js'
 import type { EtcdHost, EtcdPlan, EtcdRequest } from './types.js'
 

@@ -1,5 +1,5 @@
 import { hostList } from 'tsplay/kit'
-import { mebibytes } from '../../cluster/disks.js'
+import { mebibytes } from '../../cluster/datastore/disks.js'
 import {
   type Case,
   type Diagnosis,

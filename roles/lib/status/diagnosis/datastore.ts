@@ -1,5 +1,5 @@
 import { hostList } from 'tsplay/kit'
-import { damagedDatastore, isDamage } from '../../cluster/damaged-datastore.js'
+import { damagedDatastore, isDamage } from '../../cluster/datastore/damage.js'
 import { quorumOf } from '../../cluster/quorum.js'
 import {
   backupOption,

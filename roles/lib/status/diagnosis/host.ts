@@ -1,5 +1,5 @@
 import { hostList } from 'tsplay/kit'
-import { type Disk, mebibytes } from '../../cluster/disks.js'
+import { type Disk, mebibytes } from '../../cluster/datastore/disks.js'
 import {
   type Case,
   type Diagnosis,

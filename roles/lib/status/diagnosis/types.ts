@@ -1,5 +1,5 @@
 import { joinWords } from 'tsplay/kit'
-import type { Distribution } from '../../cluster/etcd-gateway.js'
+import type { Distribution } from '../../cluster/datastore/etcd-gateway.js'
 import type { Assessment } from '../../state/assessment.js'
 import type { HostProbe } from '../probe.js'
 

@@ -80,7 +80,7 @@ it('every wait has a variable', () => {
   expect(unnamed.map(({ path }) => path).sort()).toEqual(
     [
       // These test a port or a node once, and the run continues in either case.
-      'roles/kube_remove/tasks/drain.yaml',
+      'roles/kube_remove/tasks/remove-nodes.yaml',
       'roles/k3s_service/tasks/start-early.yaml',
       // These repeat a failed request a few times.
       'roles/k3s_service/tasks/binary/download.yaml',

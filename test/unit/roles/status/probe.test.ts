@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { parseDisks, spaceProblems } from '../../../../roles/lib/cluster/disks.js'
+import { parseDisks, spaceProblems } from '../../../../roles/lib/cluster/datastore/disks.js'
 import { parseProbe } from '../../../../roles/lib/status/probe.js'
 
 const disks = parseDisks(

@@ -1,5 +1,5 @@
 import { joinWords } from 'tsplay/kit'
-import { kubectlLine } from '../kubernetes/args.js'
+import { kubectlLine } from '../../kubernetes/args.js'
 
 export type Distribution = 'k3s' | 'kubeadm'
 
