@@ -46,6 +46,8 @@ const ownPattern = new RegExp(
     '(containerd|crio)_packages|containerd_cni_(bin|conf)_dir',
   ].join('|')})$`,
 )
+/** The variables that a command passes to playbooks/parts/converge.yaml. */
+const requestPattern = /^kube_(operation|applies|skip_sizes|skip_except)$/
 
 /** Translates a kubespray inventory. Returns the add_host arguments for each node, the problems, and the warnings. */
 export const kubeadmFromKubespray = pure(
@@ -85,7 +87,11 @@ export const kubeadmFromKubespray = pure(
       const declared = [hostvars[host]!.tsplay_own_names].flat()
       const names = Object.getOwnPropertyNames(hostvars[host]).filter(
         (name) =>
-          !used.has(name) && isKubesprayVariable(name) && !ownPattern.test(name) && !declared.includes(name),
+          !used.has(name) &&
+          isKubesprayVariable(name) &&
+          !ownPattern.test(name) &&
+          !requestPattern.test(name) &&
+          !declared.includes(name),
       )
       return unusedVariables(names, hostvars[host]!)
     })

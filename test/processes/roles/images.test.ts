@@ -73,7 +73,7 @@ test.each([
   ["tar: Error opening archive: Can't initialize filter; unable to run program", 2],
   ['tar: manifest.json: Not found in archive', 0],
 ])('after "%s", the search for the pause image ends with %i', async (error, exitCode) => {
-  const tasks = readFileSync(join(script, '../../tasks/pause-image.yaml'), 'utf8').replace(
+  const tasks = readFileSync(join(script, '../../tasks/binary/pause-image.yaml'), 'utf8').replace(
     '- import_tasks: files.yaml',
     '',
   )

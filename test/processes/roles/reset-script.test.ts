@@ -42,7 +42,7 @@ it.runIf(process.getuid?.() === 0)('a host gets the same script for its uninstal
     kube_is_server: true,
   }
   const { exitCode, stderr } = await play(
-    `- { hosts: h1, gather_facts: false, vars: ${JSON.stringify(vars)}, tasks: [import_role: { name: k3s_service, tasks_from: scripts }] }\n`,
+    `- { hosts: h1, gather_facts: false, tasks: [{ import_role: { name: k3s_service, tasks_from: scripts }, vars: ${JSON.stringify(vars)} }] }\n`,
   )
   expect(exitCode, stderr).toBe(0)
   const read = (name: string) => readFileSync(`${host}/${name}`, 'utf8')

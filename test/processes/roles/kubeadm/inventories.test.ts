@@ -18,13 +18,19 @@ async function run(playbook: string, inventory: object, files: Record<string, st
     'play.yaml': playbook,
     ...files,
   })
-  const args = ['-i', `${dir}/inventory.yaml`, '--timeout', '1', isText ? 'play.yaml' : playbook]
+  const args = [
+    '-i',
+    `${dir}/inventory.yaml`,
+    '--timeout',
+    '1',
+    ...(isText ? ['play.yaml'] : playbook.split(' ')),
+  ]
   const ran = await runInFolder(dir, args, {})
   return { ...ran, text: (ran.stdout + ran.stderr).replace(/\s+/g, ' ') }
 }
 
 const show = (value: string) =>
-  `- { description: Shows a value., tsplay_version: ${readVersion()} }\n${shipped('parts/shared/kubespray.yaml')}- { hosts: all, gather_facts: false, roles: [kube_distribution], tasks: [{ debug: { msg: "<%= toJson(${value}) %>" } }] }`
+  `- { description: Shows a value., tsplay_version: ${readVersion()} }\n${shipped('parts/shared/kubespray.yaml')}- { hosts: all, gather_facts: false, roles: [kube_cluster], tasks: [{ debug: { msg: "<%= toJson(${value}) %>" } }] }`
 
 describe('validation before connecting', () => {
   const inventory = (vars: object) => ({
@@ -79,6 +85,15 @@ describe('a kubespray inventory', () => {
   const vars = (text: string) => ({
     'group_vars/k8s_cluster/k8s-cluster.yml': `kube_version: 1.34.3\n${text}`,
   })
+
+  it.each(['apply', 'cluster', 'upgrade', 'addons', 'scale', 'replace', 'remove-node'])(
+    'does not get the request of %s.yaml as its own variables',
+    async (name) => {
+      const playbook = `${name}.yaml${name === 'remove-node' ? ' -e node=n2' : ''}`
+      const { text } = await run(playbook, inventory, vars('tls_min_version: a'))
+      expect(text).toMatch(/do not configure the cluster: tls_min_version[.\\"]/)
+    },
+  )
 
   it('is translated, including the variables of k8s_cluster', async () => {
     const values =
