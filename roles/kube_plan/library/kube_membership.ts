@@ -10,7 +10,6 @@ import {
 } from 'tsplay/roles/lib/cluster/cluster-args.js'
 import { silentServers } from 'tsplay/roles/lib/membership/joining.js'
 import {
-  badPool,
   type Choice,
   chooseMembers,
   type Membership,
@@ -70,7 +69,9 @@ export const kubeMembershipModule = defineControl({
     ...args
   }) {
     const failure = ({ problem }: Refused) =>
-      new ModuleFailure(problem).concluding(args.joined ? 'No node was removed' : 'Nothing was changed')
+      new ModuleFailure(problem)
+        .coded('pool')
+        .concluding(args.joined ? 'No node was removed' : 'Nothing was changed')
     const named = (isServer: boolean) =>
       args.hosts.filter(({ server }) => server === isServer).map(({ name }) => name)
     const request = { ...args, serverGroup, externalDatabase, servers: named(true), agents: named(false) }
@@ -79,7 +80,7 @@ export const kubeMembershipModule = defineControl({
     if (answers === undefined) return { fields: { ...nobody, api_host: null } }
     const view = viewOf(answers, args.hosts)
     if (args.report && view.answering.length === 0)
-      throw failure(badPool(silentServers(request.servers, args.errors)))
+      throw failure({ problem: silentServers(request.servers, args.errors) })
     const choice: Choice | Refused = args.report
       ? { members: {} }
       : chooseMembers(request, { ...args, ...view })

@@ -78,8 +78,9 @@ export interface Choice {
   readonly warnings?: readonly Reason[]
 }
 
+/** A problem without a code is one of the pool. */
 export interface Refused {
-  readonly problem: Problem | readonly Problem[]
+  readonly problem: Reason | readonly Reason[]
 }
 
 export const nobody: Membership = {
@@ -87,17 +88,15 @@ export const nobody: Membership = {
   ...{ first: [], last: [], departed: [], peers: [], successors: [], kept: [] },
 }
 
-export const badPool = (problem: Reason): Refused => ({ problem: withCode('pool', problem) })
-
 /** Finds what is wrong with a request before any host is contacted. */
 export function requestProblem(request: MembershipRequest): Refused | undefined {
   const { removes, sizes } = request
   if (removes === 'named') return undefined
   const chosen = removes === 'old' ? dividePool(request) : choosePool(request)
-  if ('problem' in chosen) return badPool(chosen.problem)
+  if ('problem' in chosen) return chosen
   const problem = sizesProblem(sizes, request)
   if (problem === undefined) return undefined
-  return removes === 'none' ? { problem: withCode('wrong-setting', problem) } : badPool(problem)
+  return { problem: removes === 'none' ? withCode('wrong-setting', problem) : problem }
 }
 
 /** Decides who joins and who leaves, for every command. The request must have passed `requestProblem`. */
@@ -114,7 +113,7 @@ export function chooseMembers(request: MembershipRequest, found: Found): Choice 
       : spareWithoutApi(sizes, groups, found.installed)
   if (removes === 'none') return withoutRemovals(unwanted, members)
   if (removes === 'departed') return withoutDeparted(request, found, unwanted)
-  if (answering.length === 0) return badPool(silentServers(request.servers, found.errors))
+  if (answering.length === 0) return { problem: silentServers(request.servers, found.errors) }
   return removes === 'old'
     ? replaced(request, found)
     : resized({ ...request, groups }, found, unwanted, losses)
@@ -176,11 +175,11 @@ function resized(
 
 function replaced(request: MembershipRequest, found: Found): Choice | Refused {
   const pool = dividePool(request)
-  if ('problem' in pool) return badPool(pool.problem)
+  if ('problem' in pool) return pool
   const { nodes, active, joined } = found
   const replacement = { old: pool.old, successors: chooseSuccessors(pool, nodes) }
   const problem = successorsProblem(replacement, nodes, active, joined, request.groups.tsplay_skipped)
-  if (problem !== undefined) return badPool(problem)
+  if (problem !== undefined) return { problem }
   const names = new Map(nodes.map((node) => [node.host, node.name]))
   const last = pool.old.filter((host) => names.has(host))
   const successors = replacement.successors.flatMap((host) => names.get(host) ?? [])
@@ -203,7 +202,7 @@ function withJoins(
   const { leave, unlisted } = plan
   const problem =
     identityProblem(plan, nodes, hosts, prune) ?? joinProblem({ ...request, nodes, join: plan.join })
-  if (problem !== undefined) return badPool(problem)
+  if (problem !== undefined) return { problem }
   const doubtful = doubtfulHosts(nodes, hosts)
   const join = plan.join.filter((host) => !doubtful.includes(host))
   const strays = `not in the inventory: ${unlisted.join(', ')}`

@@ -78,7 +78,7 @@ it.each<[Partial<MembershipRequest>, object]>([
 it('removes no old node while a successor has not joined', () => {
   const replacing = { ...request, removes: 'old' as const, pool: 'gpu', replicas: 2, old: ['a1'] }
   expect(chooseMembers(replacing, { ...found, joined: true })).toMatchObject({
-    problem: { code: 'pool', cause: expect.stringContaining('have not joined, or have failed: a3') },
+    problem: expect.stringContaining('have not joined, or have failed: a3'),
   })
 })
 
