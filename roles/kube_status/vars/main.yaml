@@ -8,7 +8,7 @@ kube_status_first_server: <%= kube_status_running[0] ?? null %>
 kube_status_responses: <%= kubeStatusAnswers({ kube_status_running, hostvars }) %>
 kube_status_answered: <%= kube_status_responses[0]?.host ?? null %>
 kube_status_said: <%= kube_status_responses[0]?.text ?? null %>
-kube_status_request: "<%= [...kube_kubectl_argv, 'get', 'nodes,pods', '--all-namespaces', '-o', 'json', `--request-timeout=${10 * cluster_timeout_factor}s`] %>"
+kube_status_request: "<%= [...kube_kubectl_argv, 'get', 'nodes,pods,leases', '--all-namespaces', '-o', 'json', `--request-timeout=${10 * cluster_timeout_factor}s`] %>"
 # Whether a server has answered that request, but none has listed the members for the survey.
 kube_status_is_partial: <%= kube_answers.length === 0 && kube_status_answered !== null %>
 kube_status_waits: <%= kubeAwaitedClaims(kube_status_said) %>

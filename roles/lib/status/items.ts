@@ -10,7 +10,7 @@ interface Condition {
   readonly lastTransitionTime?: string
 }
 
-/** The node and pod fields that the status uses. */
+/** The fields of nodes, pods and leases that the status uses. */
 export interface ClusterItem {
   readonly kind: string
   readonly metadata: {
@@ -23,6 +23,7 @@ export interface ClusterItem {
   readonly spec?: {
     readonly unschedulable?: boolean
     readonly nodeName?: string
+    readonly renewTime?: string
     readonly volumes?: readonly {
       readonly name: string
       readonly persistentVolumeClaim?: { readonly claimName: string }
@@ -86,15 +87,36 @@ export function nodeOf({ metadata, spec, status }: ClusterItem, { voters, zones,
 const readiness = ({ status }: ClusterItem): string | undefined =>
   status?.conditions?.find(({ type }) => type === 'Ready')?.status
 
+/** A kubelet renews its lease every 10 s. */
+const silenceMs = 30_000
+
+/**
+ * Returns those of `suspects` that have stopped reporting. Kubernetes marks them later, and after a restore it starts counting again.
+ * Only suspects are judged, because each lease carries the time of another clock.
+ */
+export function silentNodes(items: readonly ClusterItem[], suspects: readonly string[]): string[] {
+  const leases = items.flatMap(({ metadata, spec }) =>
+    spec?.renewTime ? { ...metadata, renewed: Date.parse(spec.renewTime) } : [],
+  )
+  const newest = Math.max(...leases.map(({ renewed }) => renewed))
+  return leases.flatMap(({ namespace, name, renewed }) =>
+    namespace === 'kube-node-lease' && newest - renewed > silenceMs && suspects.includes(name) ? name : [],
+  )
+}
+
 /** Returns why a pod does not run, or null. Its own status is only the last report of its node. */
-function podState(pod: ClusterItem, nodes: ReadonlyMap<string, ClusterItem>): string | null {
+function podState(
+  pod: ClusterItem,
+  nodes: ReadonlyMap<string, ClusterItem>,
+  silent: readonly string[],
+): string | null {
   const { metadata, spec, status } = pod
   if (status?.phase === 'Succeeded') return null
   if (spec?.nodeName !== undefined) {
     const node = nodes.get(spec.nodeName)
     const endsWithNode = metadata.ownerReferences?.some(({ kind }) => kind === 'DaemonSet' || kind === 'Node')
     if (!node) return endsWithNode ? null : 'lost'
-    if (readiness(node) === 'Unknown') return 'no report'
+    if (readiness(node) === 'Unknown' || silent.includes(spec.nodeName)) return 'no report'
   }
   const containers = status?.containerStatuses ?? []
   const isRunning = status?.phase === 'Running'
@@ -105,10 +127,10 @@ function podState(pod: ClusterItem, nodes: ReadonlyMap<string, ClusterItem>): st
 }
 
 /** Lists the pods that should run and do not. */
-export function podsNotRunning(items: readonly ClusterItem[]) {
+export function podsNotRunning(items: readonly ClusterItem[], silent: readonly string[] = []) {
   const nodes = new Map(items.filter(({ kind }) => kind === 'Node').map((node) => [node.metadata.name, node]))
   return items.flatMap((item) => {
-    const state = item.kind === 'Pod' ? podState(item, nodes) : null
+    const state = item.kind === 'Pod' ? podState(item, nodes, silent) : null
     const { namespace, name } = item.metadata
     return state === null ? [] : { name: `${namespace}/${name}`, node: item.spec?.nodeName ?? null, state }
   })
@@ -117,7 +139,7 @@ export function podsNotRunning(items: readonly ClusterItem[]) {
 export const podText = ({ name, state, node }: ReturnType<typeof podsNotRunning>[number]): string =>
   `pod ${name}: ${state}${node === null ? '' : ` on ${node}`}`
 
-/** @param said the answer to `kubectl get nodes,pods`, or null */
+/** @param said the answer to `kubectl get`, or null */
 export const itemsOf = (said: string | null): ClusterItem[] | null => JSON.parse(said ?? '{}').items ?? null
 
 export type Node = ReturnType<typeof nodeOf> & { readonly host: string | null }

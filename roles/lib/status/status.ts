@@ -6,7 +6,15 @@ import { doubtfulHosts, doubtText } from '../state/skip/doubt.js'
 import { diagnose } from './diagnosis/diagnose.js'
 import type { Case, Diagnosis, Patient } from './diagnosis/types.js'
 import { type Check, ofCluster, ofHosts, textsOf, withRemedies } from './findings.js'
-import { type ClusterItem, type Node, type NodeContext, nodeOf, podsNotRunning, podText } from './items.js'
+import {
+  type ClusterItem,
+  type Node,
+  type NodeContext,
+  nodeOf,
+  podsNotRunning,
+  podText,
+  silentNodes,
+} from './items.js'
 
 /** The data that this run has collected from a host. */
 export interface HostView {
@@ -172,7 +180,7 @@ export interface StatusRequest extends NodeContext {
   readonly problems?: Readonly<Record<string, readonly string[]>>
   readonly backupAge?: number | null
   readonly warnings?: Readonly<Record<string, readonly string[]>>
-  /** Nodes and pods as JSON; null if no server answered. */
+  /** Nodes, pods and leases; null if no server answered. */
   readonly items: readonly ClusterItem[] | null
   /** Whether any server was queried. False if --limit excludes all servers, in which case the nodes are unknown. */
   readonly asked: boolean
@@ -202,7 +210,8 @@ export function statusOf(request: StatusRequest) {
   const unmatched = (nodes ?? []).flatMap(({ name, host }) => (host === null ? name : []))
   const doubtful = doubtfulHosts(nodes ?? [], inventory)
   const unlisted = doubtful.length > 0 ? [] : unmatched
-  const pods = podsNotRunning(items ?? [])
+  const unreachable = hosts.flatMap(({ name, reachable }) => (reachable ? [] : (name ?? [])))
+  const pods = podsNotRunning(items ?? [], silentNodes(items ?? [], [...unmatched, ...unreachable]))
   const members = items === null ? [] : membersOf(request)
   const state = caseOf(request, hosts, nodes, unlisted)
   const diagnoses = state ? diagnose(state) : []

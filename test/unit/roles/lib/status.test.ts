@@ -92,6 +92,28 @@ it.each([
   expect(status([view('a1', more)], [node('a1', { Ready: true })]).problems).toContain(problem)
 })
 
+it.each([
+  ['is not in the inventory', [], 60, ['no report']],
+  ['is unreachable', [view('a1', { look: null })], 60, ['no report']],
+  ['is unreachable, and still reports', [view('a1', { look: null })], 10, []],
+  ['answers, with a slow clock', [view('a1')], 60, []],
+])('judges the pods of a Ready node whose host %s by its lease', (_, hosts, age, states) => {
+  const lease = (name: string, seconds: number) => ({
+    kind: 'Lease',
+    metadata: { name, namespace: 'kube-node-lease' },
+    spec: { renewTime: new Date(seconds * 1000).toISOString() },
+  })
+  const pod = {
+    kind: 'Pod',
+    metadata: { name: 'web' },
+    spec: { nodeName: 'a1' },
+    status: { phase: 'Running' },
+  }
+  const nodes = [node('s1', { Ready: true }), node('a1', { Ready: true })]
+  const state = status([view('s1'), ...hosts], [...nodes, lease('s1', 100), lease('a1', 100 - age), pod])
+  expect(state.pods_not_running.map(({ state }) => state)).toEqual(states)
+})
+
 it('reports unhealthy nodes, etcd members and pods', () => {
   const pod = (phase: string, ready: boolean): ClusterItem => ({
     kind: 'Pod',
