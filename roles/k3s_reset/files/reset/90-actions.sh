@@ -1,6 +1,6 @@
 # look     prints one item per line: "KIND NAME", or "left WORD NAME" for an item that is removed only if `also` contains WORD.
 # remove   removes those items, and prints any that remain. k3s must already be stopped.
-# stop     stops the services, and `disable` disables them. `network` removes only interfaces and rules. k3s_scripts uses these three.
+# stop     stops the services, and `disable` disables them. `network` removes only interfaces and rules. k3s_service uses these three.
 # $data is the data directory of k3s, and $location is k3s_server_location. The prefix "asked" marks an item that `also` selects.
 
 look() {
