@@ -12,8 +12,8 @@ import { silentServers } from 'tsplay/roles/lib/membership/joining.js'
 import {
   type Choice,
   chooseMembers,
+  emptyMembership,
   type Membership,
-  nobody,
   type Refused,
   removals,
   requestProblem,
@@ -77,7 +77,7 @@ export const kubeMembershipModule = defineControl({
     const request = { ...args, serverGroup, externalDatabase, servers: named(true), agents: named(false) }
     const refused = requestProblem(request)
     if (refused) throw failure(refused)
-    if (answers === undefined) return { fields: { ...nobody, api_host: null } }
+    if (answers === undefined) return { fields: { ...emptyMembership, api_host: null } }
     const view = viewOf(answers, args.hosts)
     if (args.report && view.answering.length === 0)
       throw failure({ problem: silentServers(request.servers, args.errors) })
@@ -90,7 +90,7 @@ export const kubeMembershipModule = defineControl({
       ...(showsPools ? reportPools({ ...request, ...view, agentGroup }) : []),
       ...(choice.says ?? []),
     ]
-    const members: Membership = { ...nobody, ...choice.members }
+    const members: Membership = { ...emptyMembership, ...choice.members }
     return {
       fields: { ...members, api_host: view.answering[0] ?? null },
       ...(says.length > 0 && { says }),

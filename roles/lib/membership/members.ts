@@ -83,7 +83,7 @@ export interface Refused {
   readonly problem: Reason | readonly Reason[]
 }
 
-export const nobody: Membership = {
+export const emptyMembership: Membership = {
   ...{ join: [], leave: [], stay: [], idle: [], unlisted: [] },
   ...{ first: [], last: [], departed: [], peers: [], successors: [], kept: [] },
 }

@@ -42,7 +42,7 @@ function shippedLines({ module }: TaskInfo, { phrases, label, isUnknown }: Predi
   return [{ action: 'change', text: `${phraseTexts(phrases).join(', ') || `run ${module}`}${subject}` }]
 }
 
-/** A change of the user's that nobody has described gets the name of its task. */
+/** A user's task that does not describe its change is shown by its name. */
 function linesOf(task: TaskInfo, change: PredictedChange): Line[] {
   if (task.shipped) return shippedLines(task, task.includes === undefined ? change : unknownInclude)
   const { phrases, label, isUnknown } = change

@@ -8,7 +8,7 @@ import {
 } from '../../../../roles/kube_remove/functions/departed.js'
 import { readRecord, recordText } from '../../../../roles/lib/cluster/node-record.js'
 import { type DepartureRequest, planDepartures } from '../../../../roles/lib/membership/departures.js'
-import { nobody } from '../../../../roles/lib/membership/members.js'
+import { emptyMembership } from '../../../../roles/lib/membership/members.js'
 import { markChanges } from '../../../../roles/lib/node/marks.js'
 import { planOf } from '../../../../roles/lib/plan/plan.js'
 import type { Change } from '../../../../roles/lib/state/request.js'
@@ -134,12 +134,12 @@ describe('nodes that left the inventory', () => {
     ).toContain('renamed could not be read')
   })
 
-  const members = (more = {}) => ({ ...nobody, departed: plan(more).departed })
+  const members = (more = {}) => ({ ...emptyMembership, departed: plan(more).departed })
 
   it('return to the groups that still exist, and an agent never to the servers', () => {
     const departed = [{ ...plan().departed[0]!, login: originOf('a2', ['server', 'gpu', 'gone']).login }]
     const groups = { all: ['s1'], server: ['s1'], gpu: [] }
-    expect(kubeFormerHosts({ ...nobody, departed }, ['s1'], groups, ['server', 'agent'])).toEqual([
+    expect(kubeFormerHosts({ ...emptyMembership, departed }, ['s1'], groups, ['server', 'agent'])).toEqual([
       { name: 'a2', groups: ['gpu', 'agent'], ansible_host: 'a2.example', ansible_user: 'debian' },
     ])
   })
@@ -176,7 +176,7 @@ describe('nodes that left the inventory', () => {
     })
   })
 
-  const withNode = (more: object) => ({ ...nobody, departed: [{ ...plan().departed[0]!, ...more }] })
+  const withNode = (more: object) => ({ ...emptyMembership, departed: [{ ...plan().departed[0]!, ...more }] })
 
   it.each<[string, object | null, object[]]>([
     ['is missing', null, []],

@@ -2,8 +2,8 @@ import { expect, it } from 'vitest'
 import { recordText } from '../../../../roles/lib/cluster/node-record.js'
 import {
   chooseMembers,
+  emptyMembership,
   type MembershipRequest,
-  nobody,
   requestProblem,
 } from '../../../../roles/lib/membership/members.js'
 import { inventoryHosts } from '../../../../roles/lib/state/state.js'
@@ -71,7 +71,7 @@ it.each<[Partial<MembershipRequest>, object]>([
   expect(requestProblem({ ...request, ...more })).toBeUndefined()
   const choice = chooseMembers({ ...request, ...more }, found)
   if ('problem' in choice) throw new Error(String(choice.problem))
-  const { join, first, last, idle } = { ...nobody, ...choice.members }
+  const { join, first, last, idle } = { ...emptyMembership, ...choice.members }
   expect({ join, first, last, idle }).toEqual({ join: [], first: [], last: [], idle: [], ...expected })
 })
 
