@@ -20,4 +20,4 @@
   vars:
     kube_operation: { changes: none, removes: named, addons: false }
     cluster_remove_force: <%= toBool(vars.force ?? false) %>
-    kube_skip_except: <%= vars.cluster_remove_names %>
+    kube_skip_except: <%= vars.kube_requested_names %>

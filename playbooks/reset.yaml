@@ -1,73 +1,36 @@
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - description: |
-    Removes the cluster from its hosts, including its data.
-    It shows the cluster, its hosts and its volumes, and asks for the name of the cluster.
-    With --limit, it resets only hosts that are no longer nodes: run tsplay remove-node first.
+    Wipes nodes or pools, or removes the whole cluster with its data.
+    Named nodes are drained and removed first. Without names, it shows the cluster, and asks for its name.
+    With --limit, it resets only hosts that are no longer nodes.
   tsplay_version: 0.9.0-dev
   listed: { Change nodes: 28 }
+  examples:
+    - tsplay reset agent-4 --rejoin
+    - tsplay reset
   options:
+    cluster_reset_nodes: { type: str, flag: node, value: NODE, argument: true, several: true, needs_declaration: true, asks: true, excludes: [confirm], description: 'the nodes, their hosts, or pools (the whole cluster)' }
+    cluster_reset_rejoin: { type: bool, flag: rejoin, needs_declaration: true, description: 'join the nodes again, or without names create a new cluster' }
     confirm: { from: parts/options.yaml, prompted: true }
-    force: { type: bool, flag: force-reset, description: 'also reset hosts that the remaining nodes need, or that belong to another cluster' }
-  # Not `confirm`: the second play asks, so that the question also comes when the file runs as a playbook.
+    force: { type: bool, flag: force-reset, description: 'also reset hosts that the remaining nodes need, or that belong to another cluster; with names, as --force-removal of remove-node' }
+    cluster_force_drain: { from: parts/options.yaml }
+    discard_volumes: { from: parts/options.yaml, description: accept the loss of the volumes on the named nodes }
+    discard_snapshots: { from: parts/options.yaml }
+    cluster_skip_unreachable: { from: parts/options.yaml }
+  # Not `confirm`: a play asks for the name, so that the question also comes when the file runs as a playbook.
   plan: show
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
+    kube_reset_kind: <%= [kubeResetKind(vars.cluster_reset_nodes, vars.cluster_reset_rejoin)] %>
 
-- import_playbook: parts/shared/kubespray.yaml
+- import_playbook: parts/reset/cluster.yaml
+  vars: { kube_reset_kind: "<%= kubeResetKind(vars.cluster_reset_nodes, vars.cluster_reset_rejoin) %>" }
+  when: "['cluster', 'rebuild'].includes(kube_reset_kind)"
 
-- name: List the hosts and their clusters
-  hosts: <%= kube_hosts %>
-  become: true
-  gather_facts: false
-  any_errors_fatal: true
-  vars: { kube_configures: false, k3s_reset_force: <%= vars.force ?? false %>, kube_reset_force: <%= k3s_reset_force %> }
-  # A harmful reset is refused here, before the question.
-  tasks:
-    - import_role: { name: kube_cluster, tasks_from: ownership }
+- import_playbook: parts/reset/nodes.yaml
+  vars: { node: <%= cluster_reset_nodes %> }
+  when: kube_reset_kind === 'nodes'
 
-    - import_role: { name: kube_remove, tasks_from: reset }
-
-    - name: Show the installations that the reset removes
-      debug: { msg: "<%= ['cluster: ' + cluster_context, ...kube_reset_report.found, ...kube_reset_etcd, ...kube_reset_volumes] %>" }
-      vars: { kube_reset_etcd: "<%= kube_etcd_hosts.length > 0 ? ['its etcd: ' + kube_etcd_hosts.join(', ')] : [] %>" }
-      run_once: true
-
-- name: Confirm the removal
-  hosts: <%= kube_hosts %>
-  gather_facts: false
-  become: true
-  any_errors_fatal: true
-  vars_prompt:
-    - name: typed_name
-      prompt: |-
-        This removes the cluster and all its data. In scripts, add <%= tsplayOption('confirm', 'NAME') %>.
-        Type the name of the cluster to continue
-      private: false
-      deferred: true
-      when: vars.confirm === undefined && !ansible_check_mode
-  roles: [kube_cluster]
-  tasks:
-    - name: Check the name of the cluster
-      assert:
-        code: not-confirmed
-        that: (vars.confirm ?? vars.typed_name) === cluster_context
-        fail_msg: the answer is not the name of the cluster. Nothing was changed. Its name is <%= cluster_context %>
-      run_once: true
-      when: vars.confirm !== undefined || !ansible_check_mode
-
-- import_playbook: parts/<%= kube_distribution %>/reset.yaml
-
-- name: List the data that was not deleted
-  hosts: <%= kube_hosts %>
-  gather_facts: false
-  tasks:
-    - import_role: { name: kube_cluster, tasks_from: ownership/remaining-data }
-
-    - name: Say which hosts were reset
-      set_summary:
-        title: Incomplete reset
-        lines:
-          - <%= kube_distribution %> and its data were removed from <%= ansible_play_hosts.join(', ') %>.
-          - "Not reset: <%= kube_not_reset.join(', ') %>."
-      vars: { kube_not_reset: <%= ansible_play_hosts_all.filter(host => !ansible_play_hosts.includes(host)) %> }
-      when: "!ansible_check_mode && kube_not_reset.length > 0"
+- import_playbook: parts/reset/rejoin.yaml
+  vars: { node: <%= cluster_reset_nodes %> }
+  when: kube_reset_kind === 'rejoin'

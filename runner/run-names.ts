@@ -20,6 +20,8 @@ export const playbookVariables = {
   noAnswer: 'tsplay_no_answer',
   /** In an inventory: the variables and groups that are not meant for tsplay. */
   ownNames: 'tsplay_own_names',
+  /** The passes that follow, each with `name` and `vars`: see engine/passes.ts. */
+  passes: 'tsplay_passes',
   /** The phase of a play, which ticks a step of the outline. */
   phase: 'tsplay_phase',
   /** The secret for the digests of a saved plan. */

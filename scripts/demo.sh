@@ -1,5 +1,5 @@
 #!/bin/sh
-# npm run demo: starts lab hosts, creates a cluster on them, shrinks it, and repairs a reinstalled worker.
+# npm run demo: starts lab hosts, creates a cluster on them, scales a pool, resets a node, and repairs a reinstalled worker.
 # Select the distribution with --k3s FOLDER|VERSION|stand-in or --kubeadm. Default: the first available of k3s, kubeadm, stand-in.
 set -eu
 release=v1.37.2+k3s1
@@ -64,20 +64,23 @@ tsplay -i .lab/inventory.yaml cluster.yaml
 heading '5. Its status'
 tsplay status -i .lab/inventory.yaml
 
-heading '6. A smaller pool: the inventory gets cluster_pool_sizes: { agent: 1 }'
-sed -i 's/^  vars:$/&\n    cluster_pool_sizes: { agent: 1 }/' .lab/inventory.yaml
-tsplay apply --yes -i .lab/inventory.yaml
+heading '6. A smaller pool, which stays small'
+tsplay scale --pool agent --replicas 1 --yes -i .lab/inventory.yaml
+tsplay -i .lab/inventory.yaml cluster.yaml
 
-heading '7. A worker is reinstalled: status names the remedy, and the worker returns'
+heading '7. A lab node is reset, and comes back fresh'
+tsplay reset agent-1 --rejoin --yes -i .lab/inventory.yaml
+
+heading '8. A worker is reinstalled: status names the remedy, and the worker returns'
 npx tsx test/lab/cli.ts fresh agent-1
 tsplay status -i .lab/inventory.yaml
 tsplay apply --yes -i .lab/inventory.yaml
 
-heading '8. The nodes, as a server sees them'
+heading '9. The nodes, as a server sees them'
 npx tsx test/lab/cli.ts ssh server-1 "sudo $kubectl get nodes"
 
 if [ "$k3s" != stand-in ]; then
-  heading '9. Pods on every node test the network'
+  heading '10. Pods on every node test the network'
   tsplay verify -i .lab/inventory.yaml
 fi
 

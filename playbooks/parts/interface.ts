@@ -3,6 +3,8 @@ export interface Params {
   kube_reads?: 'all' | 'servers'
   /** The hosts that must be empty or belong to this cluster. Default: all. */
   kube_refuses?: 'all' | 'servers' | 'none'
+  /** What reset.yaml does: it resets the `cluster` or `nodes`, and may `rebuild` the one, or `rejoin` the others. */
+  kube_reset_kind: 'cluster' | 'rebuild' | 'nodes' | 'rejoin'
   /** Whether the run must include all servers. Default: true. */
   k3s_needs_all_servers?: boolean
   /** Whether the run follows a channel of k3s to a new minor version. Default: false. */

@@ -11,12 +11,15 @@ export interface Operation {
   /** What may change on nodes: `all` that differs from the inventory, only their `version`, or only that hosts `joins`. */
   readonly changes: 'all' | 'version' | 'joins' | 'none'
   readonly removes: MembershipRequest['removes']
+  readonly reset?: MembershipRequest['reset']
   /** Whether it applies labels, taints, manifests and charts. */
   readonly addons: boolean
 }
 
 export interface Params {
   kube_operation: Operation
+  /** The names of the command line. Default: none. */
+  kube_requested_names?: readonly string[]
   /** Whether the hosts have joined. Default: false. */
   kube_after_joins?: boolean
   /** The server that reads the record of unfinished removals. */
@@ -41,8 +44,8 @@ export interface Inputs {
 
 export interface Results {
   kube_membership: Membership & { api_host: string | null }
-  /** The spare hosts, as `idle`. */
-  kube_pools: Membership
+  kube_pools: Pick<Membership, 'spare' | 'kept'>
+  kube_spare_record: TaskResult
   kube_leaving_record: TaskResult
   /** The latest plan. Null after a new survey. */
   kube_plan: (Plan & { time: number }) | null

@@ -11,6 +11,8 @@ export interface Params {
   kube_remove_before_joins?: boolean
   kube_remove_hosts?: readonly InventoryHost[]
   kube_remove_successors?: readonly string[]
+  /** After a reset: the hosts that will join again. Default: null. */
+  kube_returning?: readonly string[] | null
 
   /** Default: the option `force`. */
   kube_reset_force?: boolean

@@ -53,7 +53,7 @@ export function playbookCommand(name: string, cwd?: string): PlaybookCommand | u
   const options = {
     ...flagRows(flags),
     ...(header.hasResult && { output: resultOutput }),
-    ...(header.plan && header.plan !== 'show' && { yes }),
+    ...(((header.plan && header.plan !== 'show') || [...flags.values()].some(({ asks }) => asks)) && { yes }),
     ...(name === 'apply' && { plan }),
   }
   return { name, playbook, header, flags, options }

@@ -10,8 +10,9 @@ import { allNodes, type PlanNode, type Play } from '../playbook/plays.js'
 import { withCurrentVars } from '../playbook/read/vars-files.js'
 import type { Files } from '../syntax/files.js'
 import type { Run } from './context.js'
-import { createControllers } from './controller.js'
+import { type ControllerFactory, createControllers } from './controller.js'
 import type { Digests } from './digests.js'
+import { beginPass, endPass, type Pass, requestedPasses, sectionAt } from './passes.js'
 import {
   activeHosts,
   batchOf,
@@ -53,7 +54,9 @@ export async function executeRun(
     playbooks: run.plan.playbooks,
     ...(shard && { shard: shardName(shard) }),
   })
-  const { targetedHosts, isComplete } = await runPlays(run, hosts, limits, answers, files, digests)
+  const targetedHosts = new Set(hosts.flatMap((names) => names ?? []))
+  const shared: Shared = { limits, answers, files, digests, targetedHosts, hasSkipped: false }
+  const isComplete = await runPlays(run, hosts, shared)
   const stats = Object.fromEntries(
     hostsIn(
       shard,
@@ -62,7 +65,7 @@ export async function executeRun(
   )
   const exitCode = run.stop.aborted
     ? exitCodes.interrupted
-    : exitCodeOf(Object.values(stats), run.options, skippedHosts(run.inventory).size > 0)
+    : exitCodeOf(Object.values(stats), run.options, shared.hasSkipped || skippedHosts(run.inventory).size > 0)
   run.emit({
     type: 'run_finished',
     stats,
@@ -120,50 +123,99 @@ export const changesInventory = (node: PlanNode): boolean =>
     return each.kind === 'meta' && each.action === 'refresh_inventory'
   })
 
+/** What the plays of a run and of its passes share. */
+interface Shared {
+  readonly limits: readonly PlayLimits[]
+  readonly answers: Answers
+  readonly files: Files
+  readonly digests: Digests
+  readonly targetedHosts: Set<string>
+  /** Whether a pass has skipped a host. */
+  hasSkipped: boolean
+}
+
+/** @returns whether the run has come to its end */
 async function runPlays(
   run: Run,
   hosts: readonly (readonly string[] | undefined)[],
-  limits: readonly PlayLimits[],
-  answers: Answers,
-  files: Files,
-  digests: Digests,
-): Promise<{ readonly targetedHosts: ReadonlySet<string>; readonly isComplete: boolean }> {
-  const controllers = createControllers(files, digests)
-  const targetedHosts = new Set(hosts.flatMap((names) => names ?? []))
-  for (const [index, planned] of run.plan.plays.entries()) {
-    const { play, problem: unreadable } = currentPlay(planned, files)
-    const isNewPlaybook = index > 0 && play.playbook !== run.plan.plays[index - 1]!.playbook
-    if (isNewPlaybook && hasFailed(run, targetedHosts)) {
+  shared: Shared,
+): Promise<boolean> {
+  const { plays } = run.plan
+  const controllers = createControllers(shared.files, shared.digests)
+  let passes: Pass[] | undefined
+  for (const [index, { playbook, pass }] of plays.entries()) {
+    const previous = plays[index - 1]
+    if (previous && playbook !== previous.playbook && hasFailed(run, shared.targetedHosts)) {
       reportSkipped(run, index - 1)
-      return { targetedHosts, isComplete: false }
+      return false
     }
-    const names = currentHosts(run, play, hosts[index])
-    if (names instanceof EvaluationError) {
-      failHosts(run, activeHosts(run, [...targetedHosts]), names)
-      return { targetedHosts, isComplete: false }
-    }
-    for (const name of names) targetedHosts.add(name)
-    const active = activeHosts(run, names)
-    if (run.stop.aborted) return { targetedHosts, isComplete: false }
-    if (names.length === 0) {
-      const pattern = patternOf(run, play)
-      // No warning for an empty pattern: it is a host list that an earlier play was free to leave empty.
-      if (pattern !== '' && !isExcludedByLimit(run, pattern))
-        run.emit({ type: 'message', level: 'warning', text: `no host matches '${pattern}': play skipped` })
-      continue
-    }
-    hideSecrets(run, play, names)
-    if (active.length === 0) continue
-    const problem = unreadable ?? (await askDeferred(run, play, answers))
-    if (run.stop.aborted) return { targetedHosts, isComplete: false }
-    if (problem) failHosts(run, active, problem)
-    const given = { index, playVars: answersFor(play, answers), ...limits[index]! }
-    if (problem || (await runPlay(run, play, names, given, controllers)).aborted) {
-      reportSkipped(run, index)
-      return { targetedHosts, isComplete: false }
+    if (pass === undefined) {
+      if (!(await runPlayAt(run, index, hosts[index], shared, controllers))) return false
+    } else if (previous?.pass === undefined) {
+      if (!passes?.length) passes = requestedPasses(run)
+      if (!(await runPasses(run, sectionAt(plays, index), passes, shared, controllers))) return false
     }
   }
-  return { targetedHosts, isComplete: true }
+  return true
+}
+
+/** Takes passes from the front of the list, as long as these plays have them. A failed host ends the run. */
+async function runPasses(
+  run: Run,
+  section: readonly number[],
+  passes: Pass[],
+  shared: Shared,
+  controllers: ControllerFactory,
+): Promise<boolean> {
+  while (!hasFailed(run, shared.targetedHosts)) {
+    const indexes = section.filter((index) => run.plan.plays[index]!.pass === passes[0]?.name)
+    if (indexes.length === 0) return true
+    const own = beginPass(run, passes.shift()!)
+    try {
+      for (const index of indexes)
+        if (!(await runPlayAt(own, index, undefined, shared, controllers))) return false
+    } finally {
+      endPass(run, own)
+      shared.hasSkipped ||= skippedHosts(own.inventory).size > 0
+    }
+    passes.unshift(...requestedPasses(own))
+  }
+  return false
+}
+
+/** @returns whether the run goes on */
+async function runPlayAt(
+  run: Run,
+  index: number,
+  known: readonly string[] | undefined,
+  { limits, answers, files, targetedHosts }: Shared,
+  controllers: ControllerFactory,
+): Promise<boolean> {
+  const { play, problem: unreadable } = currentPlay(run.plan.plays[index]!, files)
+  const names = currentHosts(run, play, known)
+  if (names instanceof EvaluationError) {
+    failHosts(run, activeHosts(run, [...targetedHosts]), names)
+    return false
+  }
+  for (const name of names) targetedHosts.add(name)
+  const active = activeHosts(run, names)
+  if (run.stop.aborted) return false
+  if (names.length === 0) {
+    const pattern = patternOf(run, play)
+    // No warning for an empty pattern: it is a host list that an earlier play was free to leave empty.
+    if (pattern !== '' && !isExcludedByLimit(run, pattern))
+      run.emit({ type: 'message', level: 'warning', text: `no host matches '${pattern}': play skipped` })
+    return true
+  }
+  hideSecrets(run, play, names)
+  if (active.length === 0) return true
+  const problem = unreadable ?? (await askDeferred(run, play, answers))
+  if (run.stop.aborted) return false
+  if (problem) failHosts(run, active, problem)
+  const given = { index, playVars: answersFor(play, answers), ...limits[index]! }
+  if (!problem && !(await runPlay(run, play, names, given, controllers)).aborted) return true
+  reportSkipped(run, index)
+  return false
 }
 
 /** Shows the deferred prompts of a play. A missing answer fails the play's hosts, because earlier plays have run. */

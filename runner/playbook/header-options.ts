@@ -38,6 +38,7 @@ export const optionDeclaration = () =>
       .describe(
         'If the name of the variable is typed, but is an option of the run: refuse, or a safe value.',
       ),
+    asks: z.boolean().optional().describe('If this option is set, the command shows its plan, and asks.'),
     result: z
       .boolean()
       .optional()

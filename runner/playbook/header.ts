@@ -26,6 +26,8 @@ export interface PlaybookHeader {
   readonly examples?: readonly string[]
   /** Whether the playbook can only be imported. */
   readonly isPart?: boolean
+  /** Its plays run only in the passes with this name. */
+  readonly pass?: string | undefined
   /** For each variable, an expression for the list of values that it can have in the run. */
   readonly possibleValues?: ReadonlyMap<string, Node>
   /** The role functions that check the inventory before the run. */
@@ -35,6 +37,7 @@ export interface PlaybookHeader {
 const fields = [
   'description',
   'part',
+  'pass',
   'options',
   'plan',
   'configures',
@@ -81,6 +84,7 @@ export function readHeader(mapping: MappingNode, files: Files, report: Report): 
     description: textOf(description, part ? "'part'" : "'description'"),
     options: new Map(entriesOf('options').map((entry) => [entry.key, readOption(entry, files, report)])),
     isPart: part !== undefined,
+    pass: itemsOf('pass').map((node) => textOf(node, "'pass'"))[0],
     possibleValues: new Map(entriesOf('possible_values').map(({ key, value }) => [key, value])),
   }
 }

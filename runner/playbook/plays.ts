@@ -303,6 +303,8 @@ export interface PlayDefaults {
 export interface Play {
   /** The playbook from the command line that defines or imports this play. */
   readonly playbook: string
+  /** The name of the pass in which it runs, from the header of its part. */
+  readonly pass?: string | undefined
   readonly name?: Compiled | undefined
   readonly hosts: Compiled
   readonly gatherFacts: boolean | 'smart'

@@ -95,6 +95,7 @@ const playbookHeader = (): Schema => ({
   properties: {
     description: keyword('string', 'The purpose of the playbook. Its first line is the summary.'),
     part: keyword('string', 'Instead of description: the purpose of a playbook that can only be imported.'),
+    pass: keyword('string', 'The name under which `tsplay_passes` asks for the plays of this part.'),
     configures: keyword('boolean', 'Whether the playbook writes the settings of the inventory to hosts.'),
     tsplay_version: keyword(
       'string',

@@ -56,6 +56,9 @@ export const registry = {
     'Debian 13 with sudo-rs, uutils and a sudo password: backup, an empty token, a lost node password, a restore with a restricted ingress, the bundle, reset',
     'Ubuntu 26.04 itself',
   ),
+  'k3s-uses': k3s(
+    'three servers: a pool that stays scaled; `reset` of a node, and with `--rejoin` of a pool, two servers and the cluster',
+  ),
   'k3s-apply': k3s(
     'three servers, by `tsplay apply`: agents, a setting, labels and taints, a deleted manifest, upgrade, the replacement of a working and of a dead server',
     'deleted charts',
@@ -147,6 +150,7 @@ export const registry = {
     'several servers',
   ),
   'kubeadm-shards': kubeadm('`prepare.yaml`; three shards in pods'),
+  'kubeadm-uses': kubeadm('the steps of `k3s-uses`'),
   'kubeadm-apply': kubeadm('the steps of `k3s-apply`, with ufw, own CAs, zones and a deleted chart'),
   'kubeadm-earlier': entry('earlier')(earlier),
   'kubeadm-plans': kubeadm(

@@ -24,6 +24,9 @@
   gather_facts: false
   any_errors_fatal: true
   tasks:
+    - include_role: { name: kube_plan, tasks_from: members/record }
+      when: ["!kube_after_joins", kube_membership.record !== null]
+
     # Only scale knows that such a node is meant to stay.
     - name: Uncordon nodes left cordoned by an interrupted removal
       k8s_node: { name: <%= item %>, schedulable: true, labels: { tsplay.dev/cordoned: null }, kubectl: <%= kube_kubectl %>, timeout: <%= 60 * cluster_timeout_factor %> }
@@ -68,7 +71,8 @@
     - import_role: { name: kube_remove, tasks_from: check-removed }
 
     - import_role: { name: kube_remove, tasks_from: report }
-      when: "['named', 'old'].includes(kube_operation.removes)"
+      vars: { kube_returning: "<%= kube_operation.reset ? kubeReturning(kube_removal.leave, kube_membership) : null %>" }
+      when: ["['named', 'old'].includes(kube_operation.removes)", "!(kube_operation.reset && toBool(vars.cluster_reset_rejoin ?? false))"]
 
     - name: Read the cluster without the removed nodes
       when: [kube_operation.changes === 'all', "!kube_after_joins"]

@@ -14,7 +14,7 @@
   roles: [kube_cluster]
   tasks:
     - name: Store the names of the nodes
-      set_fact: { cluster_remove_names: <%= kubeNodeNames(vars.node) %> }
+      set_fact: { kube_requested_names: <%= kubeNodeNames(vars.node) %> }
       when: kube_operation.removes === 'named'
 
     - import_role: { name: kube_plan, tasks_from: members/check }

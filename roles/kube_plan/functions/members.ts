@@ -1,7 +1,10 @@
 import { pure } from 'tsplay'
+import { hostList } from 'tsplay/kit'
+import type { Results as OwnershipResults } from 'tsplay/roles/kube_cluster/interface.js'
 import type { GroupName } from 'tsplay/roles/kube_common/interface.js'
 import type { Hosts, HostVars } from 'tsplay/roles/lib/cluster/types.js'
 import type { Membership } from 'tsplay/roles/lib/membership/members.js'
+import { spareConfigMap } from 'tsplay/roles/lib/membership/spares.js'
 import type { Assessment } from 'tsplay/roles/lib/state/assessment.js'
 import type { Operation } from '../interface.js'
 
@@ -43,3 +46,32 @@ export const kubeMemberGroups = pure(
     ...(removes !== 'departed' || members.first.length > 0 ? (['kube_removes'] as const) : []),
   ],
 )
+
+type Owned = HostVars<Partial<Pick<OwnershipResults, 'kube_owner'>>>
+
+/** Whether the record of spare hosts may matter: the cluster exists, and an agent of the run may not belong to it. */
+export const kubeMayHaveSpares = pure(
+  (servers: Hosts, agents: Hosts, hostvars: Owned): boolean =>
+    agents.some((host) => (hostvars[host]!.kube_owner?.state ?? 'this') !== 'this') &&
+    servers.some((host) => (hostvars[host]!.kube_owner?.state ?? 'this') === 'this'),
+)
+
+/** Returns the empty hosts that have no file of tsplay. */
+export const kubeUntouchedHosts = pure(
+  (hosts: Hosts, hostvars: Owned): Hosts =>
+    hosts.filter(
+      (host) => hostvars[host]!.kube_owner?.state === 'none' && !hostvars[host]!.kube_owner.removable,
+    ),
+)
+
+export const kubeSpareConfigMap = pure(spareConfigMap)
+
+/** Returns the command that prints a ConfigMap of tsplay, or nothing if there is none. */
+export const kubeReadConfigMap = pure(
+  (kubectl: readonly string[], name: string, factor: number): string[] => [
+    ...[...kubectl, 'get', 'configmap', name, '-n', 'kube-system', '-o', 'json', '--ignore-not-found'],
+    `--request-timeout=${10 * factor}s`,
+  ],
+)
+
+export const kubeHostList = pure((hosts: Hosts | null): string => hostList(hosts ?? [], { isWhole: true }))

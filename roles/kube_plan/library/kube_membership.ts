@@ -17,8 +17,10 @@ import {
   type Refused,
   removals,
   requestProblem,
+  resetStages,
 } from 'tsplay/roles/lib/membership/members.js'
 import { reportPools } from 'tsplay/roles/lib/membership/pool-report.js'
+import { readSpares, withoutApi } from 'tsplay/roles/lib/membership/spares.js'
 import { volumesArgument } from 'tsplay/roles/lib/volumes/loss.js'
 
 export const kubeMembershipModule = defineControl({
@@ -34,6 +36,7 @@ export const kubeMembershipModule = defineControl({
   },
   args: z.strictObject({
     removes: z.enum(removals).describe('Which nodes leave.'),
+    reset: z.enum(resetStages).optional().describe('With `named`: the part of a reset.'),
     names: z.array(name).default([]).describe('With `named`: names of nodes or of hosts.'),
     old: z.array(text).default([]).describe('With `old`: names of hosts or groups.'),
     pool: name.nullable().default(null).describe('A group of agents. Default: the whole inventory.'),
@@ -55,6 +58,13 @@ export const kubeMembershipModule = defineControl({
       .record(z.string(), bool)
       .default({})
       .describe('Whether each reachable host has an installation.'),
+    spares: z
+      .looseObject({ rc: int.optional(), stdout: z.string().optional() })
+      .nullable()
+      .default({})
+      .transform((answer) => (answer ? readSpares(answer) : withoutApi))
+      .describe('The result of reading the ConfigMap `tsplay-spares`, or null if the API is down.'),
+    untouched: z.array(text).default([]).describe('The empty hosts on which no join has begun.'),
     leaving: z.string().default('').describe('The ConfigMap `tsplay-leaving`, as JSON.'),
     active: z.array(text).default([]).describe('The hosts of the run that have not failed.'),
     joined: bool.default(false).describe('Fail unless all successors are nodes.'),
@@ -91,8 +101,9 @@ export const kubeMembershipModule = defineControl({
       ...(choice.says ?? []),
     ]
     const members: Membership = { ...emptyMembership, ...choice.members }
+    const staying = view.answering.find((host) => !members.first.includes(`host/${host}`))
     return {
-      fields: { ...members, api_host: view.answering[0] ?? null },
+      fields: { ...members, api_host: staying ?? view.answering[0] ?? null },
       ...(says.length > 0 && { says }),
       warnings: choice.warnings ?? [],
     }

@@ -9,6 +9,9 @@
   vars: { kube_leaving_reader: <%= kube_api_host %> }
   when: [toBool(vars.prune_nodes ?? false), kube_answers.length > 0]
 
+- include_tasks: members/read-spares.yaml
+  when: kube_answers.length > 0 && kube_operation.removes !== 'departed'
+
 - import_tasks: members/choose.yaml
 
 - include_tasks: members/await.yaml

@@ -22,6 +22,11 @@ export const kubeRemovalReportModule = defineControl({
       .array(name)
       .default([])
       .describe('Hosts that were unreachable, so the distribution is still installed there.'),
+    returning: z
+      .array(name)
+      .nullable()
+      .default(null)
+      .describe('After a reset: the hosts that will join again.'),
     distribution: text.describe('Name of the distribution, for messages.'),
     endpoint: text.describe('`api_endpoint`'),
   }),

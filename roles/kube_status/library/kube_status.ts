@@ -63,6 +63,7 @@ export const kubeStatusModule = defineControl({
     hosts: z.array(host).describe('The hosts of the cluster, each with the data that was read there.'),
     others: hostsArgument.default([]).describe('The hosts of the inventory that are not in this run.'),
     silent: z.array(text).optional().describe('The unreachable hosts that give no answer. Default: all.'),
+    spare: z.array(text).default([]).describe('The agents that are no nodes, and do not join.'),
     spare_pools: z
       .record(z.string(), text)
       .default({})
@@ -130,6 +131,7 @@ export const kubeStatusModule = defineControl({
     hosts,
     others,
     silent,
+    spare,
     spare_pools: sparePools,
     problems,
     warnings,
@@ -157,6 +159,7 @@ export const kubeStatusModule = defineControl({
       hosts,
       others,
       silent,
+      spare,
       sparePools,
       problems,
       warnings,

@@ -71,6 +71,7 @@
     hosts: <%= kube_status_hosts %>
     others: <%= kube_inventory_hosts.filter(host => !ansible_play_hosts.includes(host.name)) %>
     silent: <%= kubeSilentHosts(kube_nodes, hostvars) %>
+    spare: <%= kube_spare %>
     spare_pools: <%= kubeSparePools(kube_declared_sizes, groups, kube_spare.filter(host => kube_state.hosts[host])) %>
     problems:
       pool-size: <%= vars.kube_pools?.kept ?? [] %>

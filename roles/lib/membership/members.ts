@@ -1,16 +1,8 @@
-import {
-  commandText,
-  hostList,
-  optionText,
-  type Problem,
-  type Reason,
-  withCode,
-  withDefaultCode,
-} from 'tsplay/kit'
+import { commandText, optionText, type Reason, withCode, withDefaultCode } from 'tsplay/kit'
 import type { ClusterView, InventoryHost } from '../cluster/cluster-view.js'
 import type { Release } from '../cluster/releases.js'
 import type { Hosts } from '../cluster/types.js'
-import { type PoolSizes, sizesLine } from '../inventory/pool-sizes.js'
+import type { PoolSizes } from '../inventory/pool-sizes.js'
 import { doubtfulFirst, doubtfulHosts, doubtText } from '../state/skip/doubt.js'
 import { lossCounter } from '../volumes/loss.js'
 import { type Departed, type Departures, planDepartures } from './departures.js'
@@ -18,7 +10,9 @@ import { joinProblem, silentServers } from './joining.js'
 import { choosePool, type PoolRequest } from './pool.js'
 import { beyondSize, type Losses, sizesProblem, spareWithoutApi } from './pool-sizes.js'
 import { chooseSuccessors, dividePool, planJoins, successorsProblem } from './replacement.js'
+import { hostsToReset, resetRounds } from './reset.js'
 import { identityProblem, planScale, type ScalePlan } from './scale.js'
+import { heldBackWarnings, nextSpares, type Presence, recordedSpares, type SpareRecord } from './spares.js'
 
 /**
  * Which nodes a command removes: those that are `named`, the `old` ones of a pool, the `surplus` of a pool, or those that
@@ -26,9 +20,13 @@ import { identityProblem, planScale, type ScalePlan } from './scale.js'
  */
 export const removals = ['none', 'named', 'old', 'surplus', 'departed'] as const
 
+/** The parts of a reset of `named` nodes: it may `check` that they can return, it does `wipe` them, and they may `join` again. */
+export const resetStages = ['check', 'wipe', 'join'] as const
+
 /** The command line and the inventory. */
 export interface MembershipRequest extends PoolRequest {
   readonly removes: (typeof removals)[number]
+  readonly reset?: (typeof resetStages)[number] | undefined
   readonly names: readonly string[]
   readonly old: readonly string[]
   /** Whether nodes that are not in the inventory leave. */
@@ -49,6 +47,8 @@ export interface Found extends ClusterView {
   readonly volumes: Parameters<typeof lossCounter>[0]
   /** If no server answers: whether each reachable host has an installation. */
   readonly installed: Readonly<Record<string, boolean>>
+  readonly spares: SpareRecord
+  readonly untouched: Presence['untouched']
   /** The record of an unfinished removal. */
   readonly leaving: string
   /** The hosts of the run that have not failed. */
@@ -70,6 +70,12 @@ export interface Membership extends ScalePlan {
   readonly successors: readonly string[]
   /** Says which nodes stay, although the inventory does not want them. */
   readonly kept: readonly string[]
+  /** The agents that are no nodes, and do not join. */
+  readonly spare: Hosts
+  /** The next content of the record of spare hosts, or null if it stays. */
+  readonly record: Hosts | null
+  /** The hosts of a reset, in the groups that leave and join together. */
+  readonly rounds: readonly Hosts[]
 }
 
 export interface Choice {
@@ -86,6 +92,7 @@ export interface Refused {
 export const emptyMembership: Membership = {
   ...{ join: [], leave: [], stay: [], idle: [], unlisted: [] },
   ...{ first: [], last: [], departed: [], peers: [], successors: [], kept: [] },
+  ...{ spare: [], record: null, rounds: [] },
 }
 
 /** Finds what is wrong with a request before any host is contacted. */
@@ -101,9 +108,8 @@ export function requestProblem(request: MembershipRequest): Refused | undefined 
 
 /** Decides who joins and who leaves, for every command. The request must have passed `requestProblem`. */
 export function chooseMembers(request: MembershipRequest, found: Found): Choice | Refused {
-  const { removes, sizes } = request
-  if (removes === 'named') return { members: { first: request.names } }
-  const { nodes, hosts, answering } = found
+  const { removes, sizes, pool, replicas } = request
+  const { nodes, hosts, answering, spares, untouched } = found
   const groups = doubtfulFirst(request.groups, nodes, hosts)
   const losses = lossCounter(found.volumes, nodes)
   const members = nodes.flatMap(({ host }) => host ?? [])
@@ -111,26 +117,54 @@ export function chooseMembers(request: MembershipRequest, found: Found): Choice 
     answering.length > 0
       ? beyondSize(sizes, groups, members, losses)
       : spareWithoutApi(sizes, groups, found.installed)
-  if (removes === 'none') return withoutRemovals(unwanted, members)
+  const installed = [...members, ...hosts.flatMap(({ name, identity }) => (identity?.joined ? name : []))]
+  const recorded = recordedSpares(spares, request, { installed, untouched })
+  const spare = [...unwanted.filter((host) => !members.includes(host)), ...recorded]
+  if (removes === 'none') return withoutRemovals(unwanted, members, spare, heldBackWarnings(spares, recorded))
   if (removes === 'departed') return withoutDeparted(request, found, unwanted)
+  if (removes === 'named') return withRecord(named(request, found, spare), spares, recorded)
   if (answering.length === 0) return { problem: silentServers(request.servers, found.errors) }
-  return removes === 'old'
-    ? replaced(request, found)
-    : resized({ ...request, groups }, found, unwanted, losses)
+  if (removes === 'old') return withRecord(replaced(request, found), spares, recorded)
+  const isResized = replicas !== null && !sizes.some(([name]) => name === pool)
+  if (isResized && 'unknown' in spares) return { problem: spares.unknown }
+  const others = isResized ? recorded.filter((host) => !groups[pool!]!.includes(host)) : recorded
+  const choice = resized({ ...request, groups }, found, { unwanted, spares: others, losses })
+  if ('problem' in choice) return choice
+  const { leave = [], idle = [] } = choice.members
+  const warnings = [...(choice.warnings ?? []), ...heldBackWarnings(spares, others)]
+  return withRecord({ ...choice, warnings }, spares, isResized ? [...others, ...leave, ...idle] : others)
 }
 
-function withoutRemovals(unwanted: Hosts, members: Hosts): Choice {
-  const idle = unwanted.filter((host) => !members.includes(host))
+/** Adds the record that lists these hosts, except those that join. */
+function withRecord(choice: Choice | Refused, record: SpareRecord, hosts: Hosts): Choice | Refused {
+  if ('problem' in choice) return choice
+  const spare = hosts.filter((host) => !choice.members.join?.includes(host))
+  return { ...choice, members: { spare, ...choice.members, record: nextSpares(record, spare) } }
+}
+
+function withoutRemovals(unwanted: Hosts, members: Hosts, spare: Hosts, warnings: readonly Reason[]): Choice {
   const kept = unwanted
     .filter((host) => members.includes(host))
     .map(
       (host) =>
         `${host}: its pool has more nodes than cluster_pool_sizes declares; ${commandText('scale')} removes the surplus`,
     )
-  return {
-    members: { idle, kept },
-    says: [...(idle.length > 0 ? [`spare hosts: ${hostList(idle)}`] : []), ...kept],
-  }
+  return { members: { spare, kept }, says: kept, warnings }
+}
+
+/** The named nodes leave. In a reset, those that are no spares may join again. */
+function named(request: MembershipRequest, found: Found, spare: Hosts): Choice | Refused {
+  const { reset, names, servers } = request
+  if (reset === undefined) return { members: { first: names, spare } }
+  if (reset === 'join') return withJoins(planScale({ nodes: found.nodes, candidates: names }), request, found)
+  const chosen = hostsToReset(request, found.nodes, found.hosts, spare)
+  if ('problem' in chosen) return chosen
+  const members = { first: chosen.hosts.map((host) => `host/${host}`), spare }
+  if (reset === 'wipe') return { members }
+  const nodes = found.nodes.filter(({ host }) => !chosen.hosts.includes(host!))
+  const plan = planScale({ nodes, candidates: chosen.hosts.filter((host) => !spare.includes(host)) })
+  const rounds = resetRounds(chosen.hosts, servers, found.nodes)
+  return withJoins({ ...plan, ...members, rounds }, request, { ...found, nodes })
 }
 
 /** Nodes that are down leave first, because they would block etcd and the rule for versions. */
@@ -156,13 +190,15 @@ function withoutDeparted(request: MembershipRequest, found: Found, surplus: Host
 function resized(
   request: MembershipRequest,
   found: Found,
-  unwanted: Hosts,
-  losses: Losses,
+  { unwanted, spares, losses }: { readonly unwanted: Hosts; readonly spares: Hosts; readonly losses: Losses },
 ): Choice | Refused {
   const { groups, pool, servers, agents, limit, replicas } = request
   const plan = planScale({
     nodes: found.nodes,
-    candidates: pool === null ? [...servers, ...agents] : groups[pool]!,
+    // The record only prevents joins. Its hosts are not idle, which would wipe their leftovers.
+    candidates: (pool === null ? [...servers, ...agents] : groups[pool]!).filter(
+      (host) => !spares.includes(host),
+    ),
     unread: found.hosts.filter(({ identity }) => identity === null).map(({ name }) => name),
     ...{ unwanted, losses, limit: limit ?? undefined, replicas: replicas ?? undefined },
   })
@@ -191,7 +227,7 @@ function replaced(request: MembershipRequest, found: Found): Choice | Refused {
   return joined ? { members, says } : withJoins(members, request, found, says)
 }
 
-/** Checks and describes the joins of `scale` and `replace`. */
+/** Checks and describes the joins of `scale`, `replace` and `reset`. */
 function withJoins(
   plan: ScalePlan & Partial<Membership>,
   request: MembershipRequest,
@@ -214,20 +250,10 @@ function withJoins(
     members: plan,
     says: [
       ...says,
-      ...(join.length > 0 ? [`to join: ${join.join(', ')}`] : []),
+      ...(join.length > 0 && request.reset === undefined ? [`to join: ${join.join(', ')}`] : []),
       ...(leave.length > 0 ? [`to leave, in this order: ${leave.join(', ')}`] : []),
       ...(prune && unlisted.length > 0 ? [`${strays}; will be removed`] : []),
     ],
-    warnings: [...sizeWarnings(request), ...(!prune && unlisted.length > 0 ? [warning] : [])],
+    warnings: !prune && unlisted.length > 0 && request.reset === undefined ? [warning] : [],
   }
-}
-
-function sizeWarnings({ pool, replicas, groups, sizes }: MembershipRequest): Problem[] {
-  if (pool === null || replicas === null) return []
-  if (replicas >= groups[pool]!.length || sizes.some(([name]) => name === pool)) return []
-  const remedy = {
-    text: 'To keep this size, set in the inventory',
-    lines: [sizesLine([...sizes, [pool, replicas]])],
-  }
-  return [{ cause: `the next ${commandText('cluster')} joins all hosts of the pool`, remedies: [remedy] }]
 }

@@ -1,4 +1,4 @@
-import { commandText } from 'tsplay/kit'
+import { commandText, hostList } from 'tsplay/kit'
 import type { ClusterNode, ClusterView } from '../cluster/cluster-view.js'
 import { membersOf } from '../cluster/quorum.js'
 
@@ -6,6 +6,8 @@ export interface RemovalReport extends ClusterView {
   readonly removed: readonly Pick<ClusterNode, 'name' | 'host' | 'server' | 'addresses'>[]
   /** Unreachable hosts, on which the distribution is still installed. */
   readonly unreachable: readonly string[]
+  /** After a reset: the hosts that will join again. */
+  readonly returning?: readonly string[] | null
   readonly distribution: string
   /** The address of the API for nodes. */
   readonly endpoint: string
@@ -16,6 +18,7 @@ export function reportRemoval({
   nodes,
   removed,
   unreachable,
+  returning,
   distribution,
   endpoint,
 }: RemovalReport): string[] {
@@ -32,13 +35,14 @@ export function reportRemoval({
       lines.push(
         `${distribution} is still installed on the host of ${name}. When that host starts again, it joins the cluster again: ${reset} before that`,
       )
-    if (host !== null)
+    if (host !== null && !returning)
       lines.push(`remove ${host} from the inventory: ${commandText('cluster')} would add it again`)
     if (server && [name, host, ...addresses].includes(endpoint))
       lines.push(
         `api_endpoint ${endpoint} is the address of the removed ${name}: set it to another server or a load balancer`,
       )
   }
+  if (returning?.length) lines.push(`the next ${commandText('cluster')} joins ${hostList(returning)} again`)
   if (membersOf(nodes).all.length === 2)
     lines.push('etcd has two members now, and the failure of either stops the cluster: add a third server')
   return lines

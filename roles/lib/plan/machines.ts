@@ -47,7 +47,10 @@ export function machinesOf(
       action === 'leave' ? [] : nodes.map((host) => ({ action, host })),
     ),
   ]
-  const found = new Map<string, string>()
+  const hostsWith = (...actions: string[]) =>
+    all.flatMap(({ action, host }) => (actions.includes(action) ? host : []))
+  const joining = new Set(hostsWith('create', 'join'))
+  const found = new Map(hostsWith('wipe').flatMap((host) => (joining.has(host) ? [[host, 'reset']] : [])))
   for (const [wanted, verb] of verbs)
     for (const { action, host } of all)
       if (action === wanted && !found.has(host))
@@ -67,13 +70,13 @@ export function nodeChanges(
   const members = new Set(turns.filter(({ change }) => change.member).map(({ host }) => host))
   const hostsTo = (...wanted: string[]): string[] =>
     Object.keys(planned).filter((host) => wanted.includes(planned[host]!))
-  const linesOf = (action: 'create' | 'delete', hosts: readonly string[]) =>
+  const linesOf = (action: 'create' | 'change' | 'delete', hosts: readonly string[]) =>
     hosts.map((host) => {
       const name = names[host] ?? host
       return {
         action,
         kind: 'node',
-        text: `${members.has(host) ? 'etcd member' : 'node'} ${name}${name === host ? '' : ` (${host})`}${action === 'create' && servers.includes(host) ? ', a server' : ''}`,
+        text: `${members.has(host) ? 'etcd member' : 'node'} ${name}${name === host ? '' : ` (${host})`}${action === 'create' && servers.includes(host) ? ', a server' : ''}${action === 'change' ? ' starts anew' : ''}`,
       }
     })
   const newServers = hostsTo('add').filter((host) => servers.includes(host))
@@ -87,6 +90,7 @@ export function nodeChanges(
   return [
     ...linesOf('create', newServers),
     ...(parts.length > maxLines ? [folded] : parts),
+    ...linesOf('change', hostsTo('reset')),
     ...linesOf('delete', hostsTo('remove', 'uninstall')),
   ]
 }

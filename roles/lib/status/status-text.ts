@@ -119,6 +119,7 @@ export function statusLines(
   const silent = hosts.filter((host) => !host.reachable && host.no_answer && host.ready).length
   const summary = [
     `nodes: ${nodes.ready - silent} of ${nodes.total} are Ready${silent > 0 ? `, ${silent} unknown` : ''}`,
+    ...(status.spare_hosts.length > 0 ? [`spare hosts: ${hostList(status.spare_hosts)}`] : []),
     etcd === null
       ? `etcd: ${options.etcd ? 'no members found' : `none, the data is in ${data}`}`
       : `etcd: ${etcd.voting} of ${etcd.members} members vote (quorum: ${etcd.quorum})`,

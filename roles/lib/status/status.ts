@@ -174,6 +174,7 @@ export interface StatusRequest extends NodeContext {
   readonly others?: readonly InventoryHost[]
   /** The unreachable hosts on which no SSH server answers. Default: all. */
   readonly silent?: readonly string[] | undefined
+  readonly spare?: readonly string[]
   /** For each host whose pool has a spare host, that pool. */
   readonly sparePools?: Readonly<Record<string, string>>
   /** The problems that earlier tasks have found, by code. */
@@ -251,6 +252,7 @@ export function statusOf(request: StatusRequest) {
           },
     nodes: { total: nodes?.length ?? 0, ready: nodes?.filter(({ ready }) => ready).length ?? 0 },
     hosts,
+    spare_hosts: request.spare ?? [],
     nodes_not_in_inventory: unlisted,
     pods_not_running: pods,
     warnings: notices.map(({ text }) => text),

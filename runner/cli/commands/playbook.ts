@@ -55,9 +55,6 @@ function parse(command: PlaybookCommand, argv: readonly string[], cwd: string) {
   const [argument] = positionals
   if (given.version && argument !== undefined)
     throw usage('--version prints the version of tsplay', `did you mean tsplay ${name} ${argument}?`)
-  const asks = header.plan === 'ask'
-  const partial = refusedOptions.find((each) => given[each] !== undefined)
-  if (partial && (asks || name === 'plan')) throw usage(`--${partial} cannot be used with tsplay ${name}`)
   const empty = Object.entries({ plan, out, markdown }).find(([, file]) => file === '')
   if (empty) throw usage(`--${empty[0]} needs the name of a file`)
   if (plan !== undefined && given.check) throw usage('--plan and --check cannot be used together')
@@ -73,6 +70,15 @@ function parse(command: PlaybookCommand, argv: readonly string[], cwd: string) {
   const run = withFlags(flags, { argv, values, operands: positionals, cwd }, () =>
     readOptions({ ...given, ...(name === 'plan' && { check: true }) }, [playbook], ansible),
   )
+  const asks =
+    header.plan === 'ask' ||
+    [...flags].some(
+      ([variable, option]) => option.asks && (positionals.length > 0 || run.extraVars.has(variable)),
+    )
+  const partial = refusedOptions.find((each) => given[each] !== undefined)
+  if (partial && (asks || name === 'plan')) throw usage(`--${partial} cannot be used with tsplay ${name}`)
+  if (yes && !asks && header.plan === 'show')
+    throw usage(`--yes cannot be used here`, optionHints(command).yes)
   const consent = yes || plan !== undefined ? 'yes' : 'ask'
   const options: AppOptions = {
     ...run,

@@ -4,6 +4,7 @@ import { HostError, ModuleFailure } from '../../modules/kit/module.js'
 import { dialectOf } from '../../playbook/dialect.js'
 import type { Action } from '../../playbook/plays.js'
 import { problemText } from '../../problems.js'
+import { updateHost } from '../host/host.js'
 import { listHost } from '../variables/magic.js'
 import { includeVars } from './include-vars.js'
 import { conditionText, type EffectiveKeywords, firstFalse } from './keywords.js'
@@ -43,6 +44,10 @@ export async function runControl(
       forgetHosts(names) {
         run.trial?.abort()
         run.inventory.forget(names)
+      },
+      replaceFacts(facts) {
+        run.trial?.abort()
+        updateHost(host, { facts: { ...host.facts, ...facts } })
       },
       addStats(data, { perHost, aggregate }) {
         run.trial?.abort()

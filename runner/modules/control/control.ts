@@ -28,6 +28,8 @@ export interface Control {
   addToInventory(host: string, groups: readonly string[], more: AddHostOptions): void
   /** Takes back what `addToInventory` did for these hosts. The current play keeps them. */
   forgetHosts(hosts: readonly string[]): void
+  /** Replaces facts of the host, until they are gathered again. */
+  replaceFacts(facts: object): void
   /** Access to files on the controller. */
   readonly files: Pick<Controller, 'readFile' | 'digest'>
   /** Masks the secrets that the run knows, for text that goes to a file instead of the output. */

@@ -54,6 +54,7 @@ function readPlaybook(path: string, outer: Reader, origin: Origin): ParsedPlay[]
   }
   const plays: ParsedPlay[] = []
   let version: string | undefined
+  let pass: string | undefined
   const isRefusedCopy = (): boolean => {
     const refusals = isShipped(path, reader) ? [] : checkPlaybookCopy(path, version, reader.files)
     refusals.forEach(reader.report)
@@ -66,6 +67,7 @@ function readPlaybook(path: string, outer: Reader, origin: Origin): ParsedPlay[]
     if (header) {
       reader.headers.push(header)
       version = header.version
+      pass = header.pass
       if ((version || isShippedPart(path, reader.files)) && isRefusedCopy()) return []
       for (const [name, span] of header.checks ?? []) reader.checks.set(name, span)
       if (header.isPart && origin.dir === undefined) {
@@ -108,7 +110,7 @@ function readPlaybook(path: string, outer: Reader, origin: Origin): ParsedPlay[]
     const play = readPlay(mapping, dir, origin.imported, reader)
     if (play) plays.push(play)
   }
-  return plays
+  return pass === undefined ? plays : plays.map((play) => ({ ...play, pass }))
 }
 
 /** Normalizes keys: `ansible.builtin.import_playbook` to `import_playbook`, and the legacy `user` to `remote_user`. */

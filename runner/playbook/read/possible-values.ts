@@ -21,15 +21,16 @@ export function readPossibleValues(
 ): Reader['possibleValues'] {
   const calls = { functions: reader.library.functions }
   const noHosts = new Map(['groups', 'hostvars'].map((name) => [name, () => ({})]))
+  const given = [...parameters, reader.extraVars]
   const evaluate = (node: Node): unknown => {
     const list = readValue(node, reader)
     try {
-      if (inventory) return list.evaluate(staticScopes(inventory, [reader.extraVars], calls)('localhost'))
+      if (inventory) return list.evaluate(staticScopes(inventory, given, calls)('localhost'))
     } catch (error) {
       // A variable of the inventory may need facts.
       if (!(error instanceof EvaluationError)) throw error
     }
-    return list.evaluate(createScope(parameters, noHosts, calls))
+    return list.evaluate(createScope(given, noHosts, calls))
   }
   const found = new Map<string, readonly unknown[]>()
   for (const [name, node] of declared) {
@@ -84,7 +85,9 @@ export function decided(mapping: MappingNode, reader: Reader): MappingNode | und
 }
 
 function conditionValue(node: Node, reader: Reader): boolean | undefined {
-  const [condition] = node.kind === 'scalar' ? readConditions(node, reader) : []
+  // The names of a condition lack those that it reads through `vars`.
+  const isPlain = node.kind === 'scalar' && !/\bvars\b/.test(String(node.value))
+  const [condition] = isPlain ? readConditions(node, reader) : []
   const names = [...(condition?.names ?? [])]
   if (names.length === 0 || !names.every((name) => reader.possibleValues!.has(name))) return undefined
   const results = new Set(combinations(names, reader).map((layer) => resultWith(condition!, layer)))

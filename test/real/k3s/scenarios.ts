@@ -11,6 +11,7 @@ import { objectsScenario } from '../objects/scenario.js'
 import { traefikSteps } from '../objects/traefik.js'
 import { offsiteScenario } from '../offsite/scenario.js'
 import { earlierSecretSteps, secretSteps } from '../offsite/secrets.js'
+import { dailyOrder } from '../shared/daily-uses.js'
 import { earlierSteps } from '../shared/earlier.js'
 import { ExampleCluster } from './example.js'
 import { installDatabase, installSqlite, removeNameServers } from './services.js'
@@ -65,6 +66,10 @@ export const k3sScenarios = {
   'k3s-defaults': scenarioOf('defaults'),
   'k3s-sudo-rs': scenarioOf('sudo-rs'),
   'k3s-apply': scenarioOf('apply'),
+  'k3s-uses': {
+    ...scenarioOf('apply', dailyOrder),
+    afterStep: async () => undefined,
+  },
   'k3s-absent': scenarioOf('absent'),
   'k3s-unfinished': scenarioOf('unfinished'),
   'k3s-broken': scenarioOf('broken'),

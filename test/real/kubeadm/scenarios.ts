@@ -7,6 +7,7 @@ import { packets } from '../network/packets.js'
 import { objectsScenario } from '../objects/scenario.js'
 import { offsiteScenario } from '../offsite/scenario.js'
 import { planSteps } from '../plans/steps.js'
+import { dailyOrder } from '../shared/daily-uses.js'
 import { earlierSteps } from '../shared/earlier.js'
 import { sharedSteps } from '../shared/steps.js'
 import * as adoption from './adoption.js'
@@ -110,6 +111,10 @@ export const kubeadmScenarios = {
     steps:
       'check create again plan verifyInTerminal packets person wrongBackups storedBackup safeDefaults scale restartingApi reset',
   }),
+  'kubeadm-uses': {
+    ...scenarioOf({ servers: 3, steps: dailyOrder.join(' ') }),
+    afterStep: async () => undefined,
+  },
   'kubeadm-shards': scenarioOf({ servers: 1, steps: 'prepare create shards reset' }),
   'kubeadm-single': scenarioOf({
     servers: 1,

@@ -13,6 +13,7 @@ import {
   spaceAlarm,
   stoppedRuntime,
 } from './broken.js'
+import { bareCluster, rebuild, rejoinPool, rejoinServers, resetNodes, scaledPool } from './daily-uses.js'
 import { damagedMember, deadApi } from './dead-api.js'
 import { dns, dnsKept } from './dns.js'
 import {
@@ -34,6 +35,7 @@ import { zones } from './zones.js'
 
 /** The steps shared by the k3s and kubeadm tests. */
 export const sharedSteps = {
+  ...{ bareCluster, scaledPool, resetNodes, rejoinPool, rejoinServers, rebuild },
   authorities,
   chain,
   person,

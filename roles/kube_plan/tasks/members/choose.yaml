@@ -8,6 +8,8 @@
       errors: <%= kube_answer_errors %>
       hosts: <%= kube_inventory_hosts %>
       volumes: <%= vars.kube_volume_list?.volumes ?? [] %>
+      spares: <%= vars.kube_spare_record ?? {} %>
+      untouched: <%= kubeUntouchedHosts(kube_agents, hostvars) %>
       leaving: <%= vars.kube_leaving_record?.stdout ?? '' %>
       cluster: <%= cluster_context %>
       release: <%= kube_requested_release %>

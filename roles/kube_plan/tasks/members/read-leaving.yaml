@@ -2,7 +2,7 @@
 - name: Look for unfinished removals
   inspect:
     script: '"$@"'
-    argv: <%= [...hostvars[kube_leaving_reader].kube_kubectl_argv, 'get', 'configmap', 'tsplay-leaving', '-n', 'kube-system', '-o', 'json', '--ignore-not-found', `--request-timeout=${10 * cluster_timeout_factor}s`] %>
+    argv: <%= kubeReadConfigMap(hostvars[kube_leaving_reader].kube_kubectl_argv, 'tsplay-leaving', cluster_timeout_factor) %>
   delegate_to: <%= kube_leaving_reader %>
   run_once: true
   failed_when: kube_leaving_record.failed && toBool(vars.prune_nodes ?? false)

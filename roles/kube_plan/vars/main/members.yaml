@@ -1,7 +1,8 @@
 # The arguments of kube_membership that the command line and the inventory give.
 kube_membership_request:
   removes: <%= vars.kube_operation.removes %>
-  names: <%= (vars.cluster_remove_names ?? []).map(String) %>
+  reset: <%= vars.kube_operation.reset ?? omit %>
+  names: <%= vars.kube_requested_names ?? [] %>
   old: <%= cluster_scale_old %>
   pool: <%= cluster_scale_pool %>
   replicas: <%= cluster_scale_replicas %>
@@ -12,3 +13,5 @@ kube_membership_request:
   agent_group: <%= agent_group %>
 
 kube_blocking_nodes: <%= kubeBlockingNodes(kubeAssessment(kube_spec, kube_state)) %>
+
+kube_may_have_spares: <%= kubeMayHaveSpares(kube_servers, kube_agents, hostvars) %>

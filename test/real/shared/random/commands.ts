@@ -73,7 +73,7 @@ const loss = (
     isSettled(model) &&
     model.swapped === undefined &&
     !(needsAddress && model.wanted.hasSpare) &&
-    (host === spare ? model.wanted.hasSpare === true : model.servers.length > 2),
+    (host === spare ? model.wanted.hasSpare === true && !model.isScaledDown : model.servers.length > 2),
   async run(model, world, host) {
     model.isHurt = true
     await lose(model, world, host!)
@@ -89,6 +89,9 @@ const weights: Record<string, number> = {
   backup: 3,
   restore: 2,
   cluster: 2,
+  'scale-down': 3,
+  'scale-up': 3,
+  rejoin: 2,
 }
 
 export const kinds: Readonly<Record<string, Kind>> = {
@@ -108,6 +111,7 @@ export const kinds: Readonly<Record<string, Kind>> = {
   spare: {
     weight: 3,
     isNoStep: true,
+    isAllowed: ({ isScaledDown }) => !isScaledDown,
     run: (model, world) => edit(model, world, { hasSpare: !model.wanted.hasSpare }),
   },
   release: {

@@ -47,6 +47,8 @@ export interface Model {
   /** The values that the Secret may have. There are two after an unfinished restore. */
   secrets: number[]
   backup?: { readonly secret: number; readonly isUpgraded: boolean }
+  /** Whether `scale` has left out the agent that joins and leaves. */
+  isScaledDown?: boolean
   down: string[]
   full?: string | undefined
   swapped?: readonly [string, string] | undefined
@@ -87,8 +89,8 @@ export const isSettled = ({ isHurt, applied, wanted }: Model): boolean =>
 export const mustAnswer = ({ mayBeDown, down, servers }: Model): boolean =>
   !mayBeDown && servers.filter((server) => !down.includes(server)).length > servers.length / 2
 
-export const nodesOf = ({ servers, wanted }: Model): string[] => [
+export const nodesOf = ({ servers, wanted, isScaledDown }: Model): string[] => [
   ...servers,
   holder,
-  ...(wanted.hasSpare ? [spare] : []),
+  ...(wanted.hasSpare && !isScaledDown ? [spare] : []),
 ]

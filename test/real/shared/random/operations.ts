@@ -46,7 +46,19 @@ const lacksOnlyHolder = ({ isHolderCut, down, mayBeDown, unfinished, wanted, isK
 const onK3s = ({ isKubeadm }: Model) => !isKubeadm
 // A reboot would drop the small file system of the full disk.
 const mayReboot = ({ full }: Model) => full === undefined
-const canRestore = ({ backup, wanted }: Model) => backup?.isUpgraded === (wanted.isUpgraded ?? false)
+// The model does not know the record of spare hosts in a backup.
+const canRestore = ({ backup, wanted, isScaledDown }: Model) =>
+  backup?.isUpgraded === (wanted.isUpgraded ?? false) && !isScaledDown
+const hasSpareNode = ({ applied, wanted, isScaledDown }: Model) =>
+  !!applied?.hasSpare && !!wanted.hasSpare && !isScaledDown
+const resize = (replicas: number): Operation => ({
+  words: () => playbook('scale', 'pool=agent', `replicas=${replicas}`),
+  isAllowed: (model) => isSettled(model) && !!model.wanted.hasSpare,
+  converges: true,
+  done: (model) => Object.assign(model, { isScaledDown: replicas === 1 }),
+})
+const reset = (host: string, ...variables: string[]) =>
+  playbook('reset', `cluster_reset_nodes=${host}`, ...variables)
 const partsOfApply = ['apply-skipping', 'cluster', 'upgrade', 'scale']
 const always = () => true
 
@@ -93,13 +105,33 @@ export const operations = {
   },
   remove: {
     words: () => playbook('remove-node', `node=${spare}`),
-    isAllowed: ({ applied, wanted }) => !!applied?.hasSpare && !!wanted.hasSpare,
+    isAllowed: hasSpareNode,
     done: (model) => Object.assign(model, { applied: undefined }),
   },
+  'scale-down': resize(1),
+  'scale-up': resize(2),
+  reset: {
+    words: () => reset(spare),
+    isAllowed: hasSpareNode,
+    done: (model) => Object.assign(model, { applied: undefined }),
+  },
+  rejoin: {
+    words: () => reset(spare, 'cluster_reset_rejoin=true'),
+    isAllowed: (model) => isSettled(model) && !!model.wanted.hasSpare,
+    converges: true,
+  },
+  'rejoin-server': {
+    words: ({ servers }) => reset(servers.at(-1)!, 'cluster_reset_rejoin=true'),
+    isAllowed: (model) => isSettled(model) && model.swapped === undefined,
+    refuses: ({ servers }) => servers.length === 1,
+    converges: true,
+  },
+  'rejoin-holder': { words: () => reset(holder, 'cluster_reset_rejoin=true'), refuses: always },
   backup: {
     words: () => playbook('backup', 'sqlite=stop'),
     // The model must know the release and the Secret in the backup.
-    isAllowed: ({ applied, secrets }) => applied !== undefined && secrets.length === 1,
+    isAllowed: ({ applied, secrets, isScaledDown }) =>
+      applied !== undefined && secrets.length === 1 && !isScaledDown,
     done(model) {
       model.backup = { secret: model.secrets[0]!, isUpgraded: model.applied?.isUpgraded ?? false }
     },

@@ -3,10 +3,13 @@ import { recordText } from '../../../../roles/lib/cluster/node-record.js'
 import {
   chooseMembers,
   emptyMembership,
+  type Found,
   type MembershipRequest,
   requestProblem,
 } from '../../../../roles/lib/membership/members.js'
+import { readSpares, spareConfigMap, withoutApi } from '../../../../roles/lib/membership/spares.js'
 import { inventoryHosts } from '../../../../roles/lib/state/state.js'
+import { readStored } from '../../../support/stored.js'
 import { cluster } from './clusters.js'
 
 const record = (host: string) =>
@@ -39,10 +42,11 @@ const request: MembershipRequest = {
 const found = {
   ...{ nodes: state.nodes, answering: ['s1'], hosts: inventoryHosts(spec, state).slice(0, 4) },
   ...{ errors: {}, volumes: [], installed: {}, leaving: '', active: ['s1', ...agents], joined: false },
+  ...{ spares: { hosts: [] }, untouched: ['a3'] },
 }
 
 it.each<[Partial<MembershipRequest>, object]>([
-  [{ sizes: [['gpu', 1]] }, { idle: ['a3'] }],
+  [{ sizes: [['gpu', 1]] }, {}],
   [{ removes: 'named', names: ['a1'] }, { first: ['a1'] }],
   [{ removes: 'departed' }, {}],
   [
@@ -86,4 +90,68 @@ it('removes a named node despite a wrong size of a pool', () => {
   const sizes = [['none', 1]] as const
   expect(requestProblem({ ...request, sizes })?.problem).toMatchObject({ code: 'wrong-setting' })
   expect(requestProblem({ ...request, sizes, removes: 'named' })).toBeUndefined()
+})
+
+function chosen(more: Partial<MembershipRequest>, other: Partial<Found> = {}) {
+  const choice = chooseMembers({ ...request, ...more }, { ...found, ...other })
+  return 'problem' in choice ? JSON.stringify(choice.problem) : { ...emptyMembership, ...choice.members }
+}
+
+const scaled = (replicas: number) => ({ removes: 'surplus', pool: 'gpu', replicas }) as const
+
+it.each<[Partial<MembershipRequest>, string[], object]>([
+  [{ sizes: [['gpu', 1]] }, [], { spare: ['a3'] }],
+  [scaled(1), [], { record: ['a2', 'a3'] }],
+  [scaled(2), ['a3'], { first: [], join: [], record: null }],
+  [scaled(3), ['a3'], { join: ['a3'], record: [] }],
+  [{ ...scaled(1), sizes: [['gpu', 1]] }, [], { first: ['host/a2'], record: null }],
+  [{}, ['a2', 'a3'], { spare: ['a3'], record: null }],
+  [{ removes: 'departed', prune: true }, ['a2', 'a3'], { last: [], record: null }],
+  [{ removes: 'surplus' }, ['a2', 'a3', 'gone'], { first: [], join: [], idle: [], record: ['a3'] }],
+  [{ removes: 'surplus', sizes: [['gpu', 3]] }, ['a3'], { join: ['a3'], record: [] }],
+  [{ removes: 'old', pool: 'gpu', replicas: 2, old: ['a1'] }, ['a3'], { join: ['a3'], record: [] }],
+  [{ removes: 'named', names: ['a2'] }, ['a2', 'a3'], { record: ['a3'] }],
+  [
+    { removes: 'named', reset: 'check', names: ['gpu'] },
+    ['a3'],
+    { first: ['host/a1', 'host/a2', 'host/a3'], join: ['a1', 'a2'], rounds: [agents] },
+  ],
+])('for %j and the recorded spares %j, the result has %j', (more, hosts, expected) =>
+  expect(chosen(more, { spares: { hosts } })).toMatchObject(expected),
+)
+
+it('joins no untouched host while the spares are unknown, and keeps their record', () => {
+  expect(chosen({}, { spares: withoutApi })).toMatchObject({ spare: ['a3'] })
+  expect(chosen({}, { spares: withoutApi, untouched: [] })).toMatchObject({ spare: [] })
+  const spares = readSpares({ rc: 1 })
+  expect(chosen({ removes: 'surplus' }, { spares })).toMatchObject({ join: [], idle: [], record: null })
+  expect(chosen(scaled(1), { spares })).toContain('the spare hosts are unknown')
+})
+
+it('the ConfigMap tsplay-spares opens in format 1', () => {
+  const stdout = readStored('spares.json')
+  expect(readSpares({ stdout })).toEqual({ hosts: ['gpu-2', 'gpu-3'] })
+  expect(spareConfigMap(['gpu-2', 'gpu-3']).data).toEqual(JSON.parse(stdout).data)
+  expect(readSpares({ stdout: '' })).toEqual({ hosts: [] })
+  for (const other of [stdout.replace('"1"', '"2"'), '{"data":{}}', '{}', 'error'])
+    expect(readSpares({ stdout: other })).toHaveProperty('unknown')
+})
+
+it.each([
+  [[''], 'is called'],
+  [['a1', 'a4'], 'is called a4'],
+  [['empty'], 'the group empty has no server or agent'],
+  [['a1'], 'a1 is the name of a group, and of a node'],
+  [['working'], 'is not in the inventory'],
+  [['gpu', 'server'], 'no server would be left'],
+])('refuses a reset of %j', (names, cause) => {
+  const groups = { ...request.groups, empty: [], ...(names.length === 1 && { a1: ['a2'] }) }
+  expect(chosen({ removes: 'named', reset: 'wipe', names, groups })).toContain(cause)
+})
+
+it('refuses to reset a host that is down, but not a pool for its spare', () => {
+  const hosts = found.hosts.map((host) => (host.name === 'a3' ? { ...host, identity: null } : host))
+  const reset = { removes: 'named', reset: 'wipe', names: ['gpu'] } as const
+  expect(chosen(reset, { hosts })).toContain('the host of a3 was not read')
+  expect(chosen(reset, { hosts, spares: { hosts: ['a3'] } })).toMatchObject({ first: ['host/a1', 'host/a2'] })
 })

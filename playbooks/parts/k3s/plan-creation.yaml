@@ -1,0 +1,16 @@
+# yaml-language-server: $schema=../../.schemas/playbook.schema.json
+- part: Checks the hosts, the release and the settings of a new cluster. It changes nothing.
+  tsplay_version: 0.9.0-dev
+
+- name: Check the new cluster
+  hosts: <%= k3s_hosts %>
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  pre_tasks:
+    - include_role: { name: k3s_service, tasks_from: binary/files }
+      when: airgap_dir !== null && k3s_version !== null
+  roles: [preflight, k3s_upgrade]
+  tasks:
+    - include_role: { name: k3s_cluster, tasks_from: s3/new-cluster }
+      when: inventory_hostname === k3s_manifest_host && k3s_server_settings['etcd-s3'] === true && k3s_has_etcd

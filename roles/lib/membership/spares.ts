@@ -1,0 +1,84 @@
+import { z } from 'tsplay'
+import { commandText, hostList, type Problem, refusal } from 'tsplay/kit'
+import type { Hosts } from '../cluster/types.js'
+import type { PoolSizes } from '../inventory/pool-sizes.js'
+import type { PoolRequest } from './pool.js'
+
+/** The hosts that `scale` has left out of their pools, or the reason why they are unknown. */
+export type SpareRecord = { readonly hosts: Hosts } | { readonly unknown: Problem }
+
+/** Returns the ConfigMap with the spare hosts. It is a stored format: see docs/journal.md. */
+export const spareConfigMap = (hosts: Hosts) => ({
+  apiVersion: 'v1',
+  kind: 'ConfigMap',
+  metadata: { name: 'tsplay-spares', namespace: 'kube-system' },
+  data: { format: '1', hosts: JSON.stringify(hosts) },
+})
+
+const unknown = (reason: string, remedy: string): SpareRecord => ({
+  unknown: refusal(`the spare hosts are unknown, because ${reason}`, remedy),
+})
+
+export const withoutApi: SpareRecord = unknown(
+  'no API server is reachable',
+  'Repeat the command once the cluster runs',
+)
+
+/** What kubectl has printed for the ConfigMap: nothing if there is none. */
+export interface SpareAnswer {
+  readonly rc?: number | undefined
+  readonly stdout?: string | undefined
+}
+
+export function readSpares({ rc = 0, stdout = '' }: SpareAnswer): SpareRecord {
+  const name = 'the ConfigMap kube-system/tsplay-spares'
+  if (rc !== 0) return unknown(`${name} cannot be read`, 'Repeat the command')
+  if (stdout.trim() === '') return { hosts: [] }
+  try {
+    const { format, hosts } = JSON.parse(stdout).data
+    return Number(format) > 1
+      ? unknown(`${name} has the format ${format}`, 'Use the newer version of tsplay that wrote it')
+      : { hosts: z.array(z.string()).parse(JSON.parse(hosts)) }
+  } catch {
+    return unknown(`${name} is damaged`, `Delete it, and run ${commandText('scale')} for each pool again`)
+  }
+}
+
+export interface SpareRequest extends Pick<PoolRequest, 'groups' | 'agents'> {
+  readonly sizes: PoolSizes
+}
+
+/** What the hosts have of the cluster. */
+export interface Presence {
+  /** The hosts that are nodes, or have the cluster's installation. */
+  readonly installed: Hosts
+  /** The empty hosts that were read, and on which no run has begun a join. */
+  readonly untouched: Hosts
+}
+
+/**
+ * Returns the hosts that the record keeps from joining. A declared size decides for its own pool, and an installed host
+ * is no spare: a restore may have brought back an old record.
+ */
+export function recordedSpares(
+  record: SpareRecord,
+  { groups, agents, sizes }: SpareRequest,
+  { installed, untouched }: Presence,
+): string[] {
+  const overridden = new Set([...installed, ...sizes.flatMap(([pool]) => groups[pool]!)])
+  const listed = new Set('hosts' in record ? record.hosts : untouched)
+  return agents.filter((host) => listed.has(host) && !overridden.has(host))
+}
+
+/** Says which hosts do not join, because they may be spares. */
+export const heldBackWarnings = (record: SpareRecord, spares: Hosts): Problem[] =>
+  'unknown' in record && spares.length > 0
+    ? [{ ...record.unknown, cause: `${record.unknown.cause}. So these stay out: ${hostList(spares)}` }]
+    : []
+
+/** Returns the next content of the record, or null if it stays as it is. */
+export function nextSpares(record: SpareRecord, spares: Hosts): Hosts | null {
+  if ('unknown' in record) return null
+  const next = [...new Set(spares)].sort()
+  return JSON.stringify(next) === JSON.stringify(record.hosts) ? null : next
+}
