@@ -9,8 +9,8 @@ import type {
   TaskResult,
   Text,
 } from 'tsplay/roles/lib/cluster/types.js'
+import type { HostView } from 'tsplay/roles/lib/status/host.js'
 import type { HostProbe } from 'tsplay/roles/lib/status/probe.js'
-import type { HostView } from 'tsplay/roles/lib/status/status.js'
 
 /** Returns the servers that responded, each with its output. */
 export const kubeStatusAnswers = pure(

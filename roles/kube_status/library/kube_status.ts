@@ -6,8 +6,9 @@ import { alignColumns } from 'tsplay/roles/lib/cluster/table.js'
 import type { Assessment } from 'tsplay/roles/lib/state/assessment.js'
 import { plainLine, prose, verbatim } from 'tsplay/roles/lib/status/diagnosis/text.js'
 import { shellWord } from 'tsplay/roles/lib/status/diagnosis/types.js'
+import type { HostView } from 'tsplay/roles/lib/status/host.js'
 import { itemsOf } from 'tsplay/roles/lib/status/items.js'
-import { type HostView, statusOf } from 'tsplay/roles/lib/status/status.js'
+import { statusOf } from 'tsplay/roles/lib/status/status.js'
 import { statusLines, statusRows } from 'tsplay/roles/lib/status/status-text.js'
 
 const host = z

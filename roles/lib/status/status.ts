@@ -1,11 +1,19 @@
-import { X509Certificate } from 'node:crypto'
 import { commandText } from 'tsplay/kit'
 import { type InventoryHost, matchHosts } from '../cluster/host-match.js'
 import { quorumOf, zoneWarnings } from '../cluster/quorum.js'
 import { doubtfulHosts, doubtText } from '../state/skip/doubt.js'
 import { diagnose } from './diagnosis/diagnose.js'
 import type { Case, Diagnosis, Patient } from './diagnosis/types.js'
-import { type Check, ofCluster, ofHosts, textsOf, withRemedies } from './findings.js'
+import { ofCluster, ofHosts, textsOf, withRemedies } from './findings.js'
+import {
+  firstExpiry,
+  type HostContext,
+  type HostStatus,
+  type HostView,
+  hostOf,
+  lookValue,
+  nodeNameOf,
+} from './host.js'
 import {
   type ClusterItem,
   type Node,
@@ -15,53 +23,6 @@ import {
   podText,
   silentNodes,
 } from './items.js'
-
-/** The data that this run has collected from a host. */
-export interface HostView {
-  readonly host: string
-  readonly server: boolean
-  /** The output of the distribution's `status` step; null if the host is unreachable. */
-  readonly look: string | null
-  /** The configured node name, if any. */
-  readonly nodeName: string | null
-  /** Whether the host runs pods. False for an agentless server. */
-  readonly isNode: boolean
-  readonly installedRole?: string | null
-  /** Two digests of the service's files: as they are on disk, and as the running service loaded them. */
-  readonly digests: readonly string[]
-  /** The release set in the inventory. */
-  readonly wanted: string | null
-  readonly runtime: string
-  readonly cgroups: {
-    readonly kubelet?: string | null | undefined
-    readonly runtime?: string | null | undefined
-  }
-  readonly blocked?: Patient['blocked']
-  /** Without it, the host is not diagnosed. */
-  readonly evidence?:
-    | Pick<Patient, 'probe' | 'clockMs' | 'address' | 'pinned' | 'apiError' | 'checksNetwork'>
-    | undefined
-}
-
-/** Returns when the first non-CA certificate expires, or null if there is none. */
-function firstExpiry(text: string): number | null {
-  const pems = text.match(/-----BEGIN CERTIFICATE-----[\s\S]*?-----END CERTIFICATE-----/g) ?? []
-  const expiryTimes = pems.flatMap((pem) => {
-    try {
-      const { ca, validTo } = new X509Certificate(pem)
-      return ca ? [] : Date.parse(validTo)
-    } catch {
-      // A damaged file must not hide the status. The log of its component names it.
-      return []
-    }
-  })
-  return expiryTimes.length === 0 ? null : Math.min(...expiryTimes)
-}
-
-const lookValue = (look: string, key: string) => new RegExp(`^${key} (.*)$`, 'm').exec(look)?.[1] ?? null
-
-const nodeNameOf = ({ nodeName, look, host }: HostView): string =>
-  (nodeName ?? lookValue(look ?? '', 'hostname') ?? host).toLowerCase()
 
 /** Returns all hosts as `matchHosts` takes them. A host that was read names its node. */
 function inventoryOf({ hosts, others = [] }: StatusRequest): InventoryHost[] {
@@ -75,108 +36,13 @@ function inventoryOf({ hosts, others = [] }: StatusRequest): InventoryHost[] {
   return [...own, ...others]
 }
 
-/** Describes a host that could not be read, as the API sees it. */
-function absentHost({ host, server }: HostView, nodes: readonly Node[] | null, request: StatusRequest) {
-  const node = nodes?.find((found) => found.host === host)
-  const downMs = node?.since && !node.ready ? request.now.getTime() - Date.parse(node.since) : null
-  return {
-    ...{ host, name: node?.name ?? null, role: server ? 'server' : 'agent' },
-    reachable: false,
-    ...{ version: node?.version ?? null, ready: node?.ready ?? null, cordoned: node?.cordoned ?? null },
-    not_ready_seconds: downMs === null ? null : Math.max(0, Math.floor(downMs / 1000)),
-    no_answer: request.silent?.includes(host) ?? true,
-    spare_pool: request.sparePools?.[host] ?? null,
-    problems: ['unreachable'],
-  } as const
-}
-
-function hostOf(view: HostView, nodes: readonly Node[] | null, request: StatusRequest) {
-  const { distribution, minDays, now } = request
-  const { host, server, look, digests, wanted } = view
-  const role = server ? 'server' : 'agent'
-  if (look === null)
-    return {
-      host,
-      status: absentHost(view, nodes, request),
-      checks: [['unreachable', 'unreachable']] as Check[],
-    }
-  const probeValue = (key: string) => lookValue(look, key)
-  const name = nodeNameOf(view)
-  const node = nodes?.find((found) => found.name === name) ?? null
-  const [unit, service, installed] = [probeValue('unit'), probeValue('state'), probeValue('version')]
-  const isActive = service === 'active'
-  const [kubelet, cgroup] = isActive
-    ? [view.cgroups.kubelet || null, view.cgroups.runtime || null]
-    : [null, null]
-  const [onDisk, loaded] = digests
-  const expires = firstExpiry(look)
-  const certificateDays = expires === null ? null : Math.floor((expires - now.getTime()) / 86_400_000)
-  const problems: Check[] = [
-    unit === null
-      ? ['not-installed', `${distribution} is not installed`]
-      : !isActive && ['not-active', `${distribution} is ${service}`],
-    (view.installedRole ?? role) !== role && [
-      'wrong-role',
-      `is installed as ${view.installedRole}, not as ${role}: run ${commandText('remove-node', { node: host })}, and then ${commandText('cluster')}`,
-    ],
-    nodes !== null && node === null && view.isNode && ['unregistered', 'not in the cluster'],
-    node !== null && !node.ready && ['not-ready', 'NotReady'],
-    node?.voter === false && ['not-voting', 'does not vote'],
-    node?.cordoned === true && ['cordoned', 'cordoned'],
-    cgroup !== null &&
-      kubelet !== null &&
-      kubelet !== cgroup && [
-        'cgroup-driver',
-        `kubelet uses the cgroup driver ${kubelet}, the runtime ${cgroup}`,
-      ],
-    certificateDays !== null &&
-      certificateDays < minDays && [
-        'certificates',
-        certificateDays < 0
-          ? 'a certificate has expired'
-          : `a certificate expires in ${certificateDays} days`,
-      ],
-  ]
-  const drift: Check[] = [
-    Boolean(node?.lacks) && ['skipped', 'has missed a run'],
-    wanted !== null &&
-      installed !== null &&
-      installed !== wanted && ['release', `the inventory sets ${wanted}`],
-    node !== null &&
-      installed !== null &&
-      node.version !== installed && ['restart-pending', `${installed} is installed, but not running yet`],
-    unit !== null &&
-      onDisk !== undefined &&
-      onDisk !== loaded &&
-      (loaded === 'nothing'
-        ? ['not-adopted', 'was not started by tsplay']
-        : ['restart-pending', 'its configuration changed after it started']),
-  ]
-  const status = {
-    ...({ host, name, role, reachable: true, service, installed, version: node?.version ?? null } as const),
-    ...{ ready: node?.ready ?? null, voter: node?.voter ?? null, cordoned: node?.cordoned ?? null },
-    ...{ certificate_days: certificateDays, cgroup_driver: cgroup, kubelet_cgroup_driver: kubelet },
-    ...{ runtime: view.runtime, firewall: probeValue('firewall'), roles: node?.roles ?? null },
-    problems: textsOf(problems),
-    drift: textsOf(drift),
-  } as const
-  return { host, status, checks: [...problems, ...drift] }
-}
-
-type HostStatus = ReturnType<typeof hostOf>['status']
-
 /** The input of `statusOf`. */
-export interface StatusRequest extends NodeContext {
+export interface StatusRequest extends NodeContext, HostContext {
   readonly cluster: string
-  readonly distribution: string
   readonly hosts: readonly HostView[]
   /** Hosts of the inventory that are unreachable, or that --limit excludes. */
   readonly others?: readonly InventoryHost[]
-  /** The unreachable hosts on which no SSH server answers. Default: all. */
-  readonly silent?: readonly string[] | undefined
   readonly spare?: readonly string[]
-  /** For each host whose pool has a spare host, that pool. */
-  readonly sparePools?: Readonly<Record<string, string>>
   /** The problems that earlier tasks have found, by code. */
   readonly problems?: Readonly<Record<string, readonly string[]>>
   readonly backupAge?: number | null
@@ -190,8 +56,6 @@ export interface StatusRequest extends NodeContext {
   readonly repair?:
     | Pick<Case, 'members' | 'answered' | 'backup' | 'snapshot' | 'endpoint' | 'tsplay' | 'timeout'>
     | undefined
-  readonly minDays: number
-  readonly now: Date
 }
 
 /** Returns the members of etcd. The assessment has those on servers, and none if etcd has separate hosts. */

@@ -35,7 +35,7 @@ const tasksOn = (run: PlayResult, host: string): string[] => [
       event.result.host === host &&
       event.result.status !== 'skipped' &&
       event.task.role !== 'kube_cluster' &&
-      !['validate_argument_spec', 'group_by', 'include_role'].includes(event.task.module)
+      !['validate_argument_spec', 'group_by', 'include_role', 'include_tasks'].includes(event.task.module)
         ? [event.task.role ?? event.task.name]
         : [],
     ),
@@ -164,8 +164,8 @@ describe('a pool', () => {
     expect(tasksOn(again, 'agent-2')).toEqual([])
   })
 
-  it('grows to the inventory size, and removes its last node only after a successful drain', async () => {
-    expect(errorsOf(await scale())).toBe('')
+  it('grows again, and removes its last node only after a successful drain', async () => {
+    expect(errorsOf(await scale('pool=gpu', 'replicas=2'))).toBe('')
     expect(await nodeStatuses()).toContain('gpu-2 Ready')
     const address = lab.hosts.find((host) => host.name === 'server-3')!.address
     const pod =

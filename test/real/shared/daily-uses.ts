@@ -79,7 +79,7 @@ export async function resetNodes(cluster: Cluster): Promise<void> {
   const before = await readyNodes(cluster)
   assert.match(await run(cluster, 'reset agent-2 agent-7 --yes', 2), /is called agent-7/)
   assert.match(await run(cluster, 'reset server --yes', 2), /no server would be left/)
-  assert.match(await run(cluster, 'reset agent-2', 3), /wipe.*agent-2.*add --yes/)
+  assert.match(await run(cluster, 'reset agent-2', 3), /uninstall \w+ on agent-2.*add --yes/)
   assert.deepEqual(await readyNodes(cluster), before)
 
   assert.match(await run(cluster, 'reset agent-2 --yes'), /the next tsplay cluster.* joins agent-2 again/)

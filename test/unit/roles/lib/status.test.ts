@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { plainLine } from '../../../../roles/lib/status/diagnosis/text.js'
+import type { HostView } from '../../../../roles/lib/status/host.js'
 import type { ClusterItem } from '../../../../roles/lib/status/items.js'
 import { parseProbe } from '../../../../roles/lib/status/probe.js'
-import { type HostView, statusOf } from '../../../../roles/lib/status/status.js'
+import { statusOf } from '../../../../roles/lib/status/status.js'
 import { statusLines, statusRows } from '../../../../roles/lib/status/status-text.js'
 
 const linesOf = (...given: Parameters<typeof statusLines>) => statusLines(...given).map(plainLine)
