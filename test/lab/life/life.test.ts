@@ -78,16 +78,21 @@ interface Status {
     problems: string[]
     drift: string[]
   }[]
+  spare_hosts: string[]
   nodes_not_in_inventory: string[]
   pods_not_running: unknown[]
 }
 /** Expects status.yaml to report Ready hosts at the inventory's version and voting servers, apart from `expectedProblems`. */
-const expectStatus = async (expectedProblems: Record<string, string[]> = {}): Promise<void> => {
+const expectStatus = async (
+  expectedProblems: Record<string, string[]> = {},
+  spares: string[] = [],
+): Promise<void> => {
   const file = join(lab.dir, 'life-status.json')
   rmSync(file, { force: true })
   await expectSuccess('status', '-e', `status_file=${file}`)
   const status = JSON.parse(readFileSync(file, 'utf8')) as Status
-  const hosts = [...desired.servers, ...desired.workers]
+  const hosts = [...desired.servers, ...desired.workers.filter((host) => !spares.includes(host))]
+  expect(status.spare_hosts).toEqual(spares)
   const version = desired.vars.k3s_version
   expect(
     status.hosts.map((each) =>
@@ -171,7 +176,7 @@ describe.sequential('the life cycle of a cluster', () => {
 
   it('scales the pool down to one node', async () => {
     await expectConverges('scale', '-e', 'pool=workers', '-e', 'replicas=1')
-    await expectStatus({ 'agent-2': [absent, 'not in the cluster'] })
+    await expectStatus({}, ['agent-2'])
     desired.workers = ['agent-1']
   })
 

@@ -73,6 +73,8 @@ export async function scale(cluster: ExampleCluster): Promise<void> {
   assert.ok(!(await cluster.kubectl('get nodes')).includes(spare))
   assert.equal(await cluster.sh(spare, leftovers), '')
   cluster.placeGroups({})
+  // This forgets the spare, so that a later step can add its host again.
+  await cluster.play('scale')
 }
 
 /** Checks that a reboot with `drain=true` replaces all pods of the Deployment. */

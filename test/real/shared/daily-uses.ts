@@ -82,7 +82,7 @@ export async function resetNodes(cluster: Cluster): Promise<void> {
   assert.match(await run(cluster, 'reset agent-2', 3), /uninstall \w+ on agent-2.*add --yes/)
   assert.deepEqual(await readyNodes(cluster), before)
 
-  assert.match(await run(cluster, 'reset agent-2 --yes'), /the next tsplay cluster.* joins agent-2 again/)
+  assert.match(await run(cluster, 'reset agent-2 --yes'), /the next tsplay .* joins agent-2 again/)
   await hasAgents(cluster, 'agent-1')
   assert.equal(isInstalled(cluster, 'agent-2'), false)
   await cluster.play('cluster')

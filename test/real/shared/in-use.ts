@@ -62,7 +62,7 @@ export async function volumes(cluster: Cluster): Promise<void> {
   assert.match(await cluster.play('backup', 'sqlite=stop'), /no volume data.*default\/orders on agent-2/s)
   assert.match(await cluster.play('reset', '--check'), /these volumes .*default\/orders on agent-2/s)
 
-  await cluster.play('scale')
+  await cluster.play('scale', 'pool=agent', 'replicas=2')
   await cluster.play('remove-node', 'node=agent-2', 'discard_volumes=true')
   assert.doesNotMatch(await nodeNames(cluster), /agent-2/)
   cluster.setAgents(['agent-1'])
