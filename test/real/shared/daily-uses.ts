@@ -121,7 +121,7 @@ export async function rejoinPool(cluster: Cluster): Promise<void> {
 
 export async function rejoinServers(cluster: Cluster): Promise<void> {
   const output = await renews(cluster, 'server-2 server-3 agent-2 --yes', ['agent-2', 'server-2', 'server-3'])
-  const done = [...output.matchAll(/✔ \d+\. (remove|join)[^✔]*?(server-\d)/g)].map((each) =>
+  const done = [...output.matchAll(/✔ \d+\. (?:drain and )?(remove|join)[^✔]*?(server-\d)/g)].map((each) =>
     each.slice(1).join(' '),
   )
   assert.deepEqual(done, ['remove server-2', 'join server-2', 'remove server-3', 'join server-3'])
