@@ -56,6 +56,15 @@ export function formatPosition(span: Span): string {
   return `${span.file.path}:${line}:${column}`
 }
 
+/** Makes a path below the current directory relative. */
+export function withoutCwd(path: string): string {
+  const cwdPrefix = `${process.cwd()}/`
+  return path.startsWith(cwdPrefix) ? path.slice(cwdPrefix.length) : path
+}
+
+/** Formats a position as `file:line`, for a sentence. */
+export const formatLine = (span: Span): string => `${withoutCwd(span.file.path)}:${position(span).line}`
+
 const valueFiles = new WeakSet<SourceFile>()
 
 /**

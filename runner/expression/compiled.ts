@@ -25,6 +25,11 @@ export interface Effects {
   readonly count: number
 }
 
+interface Origin {
+  readonly layer: string
+  readonly span?: Span | undefined
+}
+
 /** Resolves names during the evaluation of an expression. */
 export interface Scope {
   /** Returns the value of a variable, evaluating it if it is a template. Returns `undefined` if it is not defined. */
@@ -38,11 +43,8 @@ export interface Scope {
   explain?(name: string):
     | {
         /** The other definitions, by falling precedence. */
-        readonly overridden?: readonly { readonly value: Compiled }[]
-        readonly winner: {
-          readonly value?: Compiled
-          readonly origin: { readonly layer: string; readonly span?: Span | undefined }
-        }
+        readonly overridden?: readonly { readonly value: Compiled; readonly origin: Origin }[]
+        readonly winner: { readonly value?: Compiled; readonly origin: Origin }
       }
     | undefined
   /** Returns a scope with additional variables. Templates in the existing variables can read them too. */

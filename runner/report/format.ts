@@ -1,6 +1,7 @@
 import { stripVTControlCharacters, styleText } from 'node:util'
 import { createTwoFilesPatch } from 'diff'
 import type { Difference, HostTaskResult, ItemResult, TaskInfo, TaskStatus } from '../events.js'
+import { withoutCwd } from '../source.js'
 
 /** Colours text, or returns it unchanged if colour is disabled. */
 export type Paint = (style: Parameters<typeof styleText>[0], text: string) => string
@@ -61,8 +62,7 @@ export const isFailure = ({ status }: Pick<ItemResult, 'status'>): boolean =>
 
 /** Makes a `file:line:col` position relative to the current directory, if it is inside it. */
 export function shortLocation(at: string): string {
-  const cwdPrefix = `${process.cwd()}/`
-  return oneLine(at.startsWith(cwdPrefix) ? at.slice(cwdPrefix.length) : at)
+  return oneLine(withoutCwd(at))
 }
 
 export function seconds(ms: number): string {

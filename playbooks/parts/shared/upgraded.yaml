@@ -27,5 +27,11 @@
   gather_facts: false
   roles: [kube_cluster]
   tasks:
-    - name: Say what to set in the inventory
+    - name: Find the line with the version
       kube_version_advice: { setting: <%= kube_distribution %>_version }
+      register: kube_version_line
+
+    - name: Say what to set in the inventory
+      set_summary: { title: Next, lines: <%= kube_version_lines %> }
+      vars: { kube_version_lines: "<%= unique(ansible_play_hosts.map(host => hostvars[host].kube_version_line.advice)).flat() %>" }
+      when: kube_version_lines.length > 0

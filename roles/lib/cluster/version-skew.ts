@@ -1,5 +1,5 @@
-import { commandText, type Reason, wrongSetting } from 'tsplay/kit'
-import { isOlder, minorOf, type Release } from './releases.js'
+import { commandText, hostList, type Reason, wrongSetting } from 'tsplay/kit'
+import { isOlder, minorOf, oldestFirst, type Release } from './releases.js'
 
 /** A node, with its releases before and after the change. */
 export interface NodeRelease {
@@ -7,6 +7,32 @@ export interface NodeRelease {
   /** The current release, or null if the host is not a node yet. */
   readonly from: Release | null
   readonly to: Release
+}
+
+const placeOf = ({ name, to }: NodeRelease) => ({
+  setting: `${to.includes('+') ? 'k3s' : 'kubeadm'}_version`,
+  path: [to],
+  host: name,
+})
+
+/** Returns one problem for each release to which nodes would go back, as when the inventory lacks the version of an upgrade. */
+export function downgradeProblems(nodes: readonly NodeRelease[]): Reason[] {
+  const ahead = nodes.filter(({ from, to }) => from !== null && isOlder(to, from))
+  return [...new Set(ahead.map(({ to }) => to))].map((to) => {
+    const same = ahead.filter((node) => node.to === to)
+    const running = oldestFirst([...new Set(same.map(({ from }) => from!))])
+    const place = placeOf(same[0]!)
+    const names = hostList(
+      same.map(({ name }) => name),
+      { noun: 'node' },
+    )
+    return wrongSetting(
+      place,
+      `${names} ${same.length > 1 ? 'run' : 'runs'} ${running.join(' or ')} and cannot go back to ${to}`,
+      { text: 'Set in the inventory', lines: [`${place.setting}: ${running.at(-1)}`] },
+      `To undo an upgrade, run ${commandText('restore')} with a backup from before it`,
+    )
+  })
 }
 
 /** Returns a node's violations of the version skew policy: https://docs.k3s.io/upgrades#version-skew-policy */
@@ -17,17 +43,8 @@ export function skewProblems(
   const { name, from, to, server } = node
   const others = servers.filter((other) => other.name !== name)
   const problems: Reason[] = []
-  const setting = `${to.includes('+') ? 'k3s' : 'kubeadm'}_version`
-  const place = { setting, path: [to], host: name }
-  if (from !== null && isOlder(to, from))
-    problems.push(
-      wrongSetting(
-        place,
-        `${name} runs ${from} and cannot go back to ${to}`,
-        { text: 'Set in the inventory', lines: [`${setting}: ${from}`] },
-        `To undo an upgrade, run ${commandText('restore')} with a backup from before it`,
-      ),
-    )
+  const place = placeOf(node)
+  const { setting } = place
   if (server && from !== null && minorOf(to) - minorOf(from) > 1)
     problems.push(
       wrongSetting(

@@ -1,6 +1,6 @@
 import type { Reason } from 'tsplay/kit'
 import { minorOf } from '../../cluster/releases.js'
-import { type NodeRelease, skewProblems } from '../../cluster/version-skew.js'
+import { downgradeProblems, type NodeRelease, skewProblems } from '../../cluster/version-skew.js'
 import { changesOf, type Request } from '../../state/request.js'
 import { needsAgent } from '../../state/skip/ways.js'
 import { otherReleases } from '../../state/state.js'
@@ -44,6 +44,7 @@ export function releaseProblems({ spec, state, specOf, skipped }: Cluster, reque
       ),
     )
   return [
+    ...downgradeProblems([...changed.values()]),
     ...[...changed.values()].flatMap((node) => skewProblems(node, servers)),
     ...leftBehind,
     ...unread,

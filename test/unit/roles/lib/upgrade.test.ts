@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { refusesCgroupV1 } from '../../../../roles/lib/cluster/cgroups.js'
-import { skewProblems } from '../../../../roles/lib/cluster/version-skew.js'
+import { downgradeProblems, skewProblems } from '../../../../roles/lib/cluster/version-skew.js'
 import { neededKubeletArgs } from '../../../../roles/lib/k3s/upgrade/cgroup-v1.js'
 import { type ChangeRequest, checkChange, type NodeChange } from '../../../../roles/lib/k3s/upgrade/check.js'
 import { etcdOf, etcdProblem } from '../../../../roles/lib/k3s/upgrade/etcd.js'
@@ -134,7 +134,28 @@ describe('version skew', () => {
     const problemOf = (from: string, to: string) =>
       skewProblems({ name: 's1', server: true, from, to }, [])[0]
     expect(asMessages(problemOf('v1.33.10+k3s1', 'v1.35.0+k3s1'))).toContain('Upgrade to v1.34 first')
-    expect(asMessages(problemOf('v1.34.2+k3s1', 'v1.34.1+k3s1'))).toContain('restore.yaml')
+    expect(
+      asMessages(downgradeProblems([{ name: 's1', from: 'v1.34.2+k3s1', to: 'v1.34.1+k3s1' }])[0]),
+    ).toContain('restore.yaml')
+  })
+
+  it.each([
+    ['k3s_version', '+k3s1'],
+    ['kubeadm_version', ''],
+  ])('refuses an old %s once, and names the newest version that runs', (setting, build) => {
+    const to = `v1.33.1${build}`
+    const nodes = ['v1.34.2', 'v1.34.10', 'v1.33.1'].map((from, at) => ({
+      name: `n${at}`,
+      from: from + build,
+      to,
+    }))
+    expect(downgradeProblems(nodes)).toMatchObject([
+      {
+        cause: expect.stringMatching(/^n0, n1 run /),
+        place: { setting, host: 'n0' },
+        remedies: [{ lines: [`${setting}: v1.34.10${build}`] }, {}],
+      },
+    ])
   })
 })
 
