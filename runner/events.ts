@@ -157,7 +157,7 @@ export type RunEvent =
       readonly type: 'play_started'
       readonly play: string
       readonly hosts: readonly string[]
-      /** The variable `tsplay_phase` of the play, in the run of an approved plan. */
+      /** The variable `tsplay_phase` of the play, in a run that ticks the steps of a plan. */
       readonly phase?: string
       /** The zero-based position of the play in the playbook. Set only in a sharded run. */
       readonly index?: number | undefined

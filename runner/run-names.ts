@@ -2,6 +2,8 @@
 
 /** The variables that the engine gives to a run. */
 export const engineVariables = {
+  /** Whether a real run shows the outline of the summary `Plan` as soon as a task sets it. */
+  announces: 'tsplay_announces',
   /** The summaries of the approved plan, in the run that applies it. */
   approved: 'tsplay_approved',
   /** Whether the run saves or reads a plan file, and so needs `planKey`. */

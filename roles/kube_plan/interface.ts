@@ -35,6 +35,8 @@ export interface Params {
 }
 
 export interface Inputs {
+  /** Whether a real run shows its plan. */
+  tsplay_announces: boolean
   /** The summaries that `tsplay apply` has shown. */
   tsplay_approved: readonly { data?: Partial<Summary> }[]
 }

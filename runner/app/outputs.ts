@@ -25,6 +25,7 @@ export async function createReporter(options: AppOptions, context: ProcessContex
     stop: context.stop,
     isQuiet: options.result !== undefined,
     reviewed: context.reviewed,
+    takeAnnouncement: context.takeAnnouncement,
     width: context.stdout.columns || undefined,
     stage: options.review && (options.check ? ('plan' as const) : ('apply' as const)),
   }

@@ -1,7 +1,7 @@
 import type { Diagnostic } from '../errors.js'
 import type { Reporter } from '../events.js'
 import type { Plan } from '../playbook/plays.js'
-import type { Reviewed } from '../report/brief.js'
+import type { Announcement, Reviewed } from '../report/brief.js'
 import type { Files } from '../syntax/files.js'
 import type { Ask } from '../transport/transport.js'
 import type { CommandForm } from './spelling.js'
@@ -27,6 +27,8 @@ export interface ProcessContext {
   readonly rewriteHints?: ((text: string) => string) | undefined
   /** Set in the run of an approved plan. */
   readonly reviewed?: Reviewed | undefined
+  /** Set in a run that shows its own plan. Returns each plan once. */
+  readonly takeAnnouncement?: (() => Announcement | undefined) | undefined
   /** A reporter that replaces the usual output. */
   readonly reporter?: Reporter | undefined
   /** Receives warnings about input files. By default they are printed. */

@@ -196,6 +196,8 @@ async function executeAll(
       [...read].flatMap(([path, text]) => (disk.isFile(path) && disk.read(path)?.text !== text ? path : [])),
   }
   try {
+    if (options.announcesPlan)
+      return await (await import('./plan/announce.js')).runAnnounced(loaded, options, context)
     const runs = options.result ? withResult(loaded) : loaded
     const asks = options.asksForName && !options.extraVars.has('confirm') && mayAsk(options, context)
     const review = asks ? 'ask' : options.review

@@ -95,7 +95,8 @@ async function readRun(argv: readonly string[]): Promise<RunRequest> {
   const { readAnsibleSettings } = await import('../app/options/ansible-settings.js')
   const { parseOptions } = await import('./parse-options.js')
   const options = parseOptions(argv, readAnsibleSettings(process.env, process.cwd()))
-  if (!options.help || options.playbooks.length === 0) return { options }
+  if (!options.help || options.playbooks.length === 0)
+    return { options: (await import('./brief-playbook.js')).withBriefOutput(options, process.cwd()) }
   const { playbookHelp } = await import('./help.js')
   return { options, help: () => playbookHelp(options.playbooks, process.cwd()) }
 }

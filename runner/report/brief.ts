@@ -15,6 +15,13 @@ export interface Reviewed {
   readonly messages: ReadonlySet<string>
 }
 
+/** A plan that a real run has made. */
+export interface Announcement {
+  readonly title: string
+  readonly rows: readonly Row[]
+  readonly steps: readonly PlannedStep[]
+}
+
 export interface BriefOptions {
   readonly colour: boolean
   /** `plan`: the summary has the messages of the tasks. `apply`: the plan has shown the differences. */
@@ -22,6 +29,8 @@ export interface BriefOptions {
   /** Leaves out the ticks and the closing line, because a result follows. */
   readonly isQuiet?: boolean
   readonly reviewed?: Reviewed | undefined
+  /** Set if the run shows its own plan. It is called after each task. */
+  readonly takeAnnouncement?: (() => Announcement | undefined) | undefined
   /** Both are undefined outside a terminal. */
   readonly width?: number | undefined
   readonly screen?: Screen | undefined
@@ -30,8 +39,8 @@ export interface BriefOptions {
   write(text: string): void
 }
 
-/** Outside a terminal, a task is named once it has run for this long. */
-const slowTaskMs = 10_000
+/** Outside a terminal, a task is named once it has run for this long. An announced plan already takes most of a screen. */
+const slowTaskMs = { usual: 10_000, announced: 60_000 }
 
 /** Creates the reporter of commands. It shows steps, messages, failures and summaries, but no list of tasks and no recap. */
 export function createBriefReporter({
@@ -39,6 +48,7 @@ export function createBriefReporter({
   stage,
   isQuiet,
   reviewed,
+  takeAnnouncement,
   width,
   screen,
   stop,
@@ -99,6 +109,12 @@ export function createBriefReporter({
     (isCheck && stage === undefined && ['changed', 'unknown'].includes(result.status)) ||
     (stage !== 'apply' && result.items.some(({ differences }) => differences.length > 0))
 
+  const announce = (plan: Announcement | undefined): void => {
+    if (!plan) return
+    print(summaryLines([{ ...plan, lines: [] }], paint, width).slice(1))
+    progress.follow(plan.steps)
+  }
+
   const finishTask = (task: TaskInfo): void => {
     const all = results.get(task.id)?.all ?? []
     results.delete(task.id)
@@ -117,6 +133,7 @@ export function createBriefReporter({
       task,
       all.filter((result) => !isMessage(result) && (isDetailed(result) || speaks(result))),
     )
+    announce(takeAnnouncement?.())
   }
 
   const finishRun = (event: Extract<RunEvent, { type: 'run_finished' }>): void => {
@@ -131,7 +148,7 @@ export function createBriefReporter({
     else if (
       !isQuiet &&
       stage !== 'plan' &&
-      ((hasResult && isCheck) || (!hasPrinted && summaries.length === 0))
+      (takeAnnouncement || (hasResult && isCheck) || (!hasPrinted && summaries.length === 0))
     )
       print([closingLine(event)])
     print(summaries)
@@ -157,7 +174,11 @@ export function createBriefReporter({
   const start = (check: boolean): void => {
     isCheck = check
     if (screen) screen.showStatus(status)
-    else slowTimer = setTimeout(() => print([`  ${status()}`]), slowTaskMs)
+    else
+      slowTimer = setTimeout(
+        () => print([`  ${status()}`]),
+        slowTaskMs[takeAnnouncement ? 'announced' : 'usual'],
+      )
   }
 
   return {

@@ -2,7 +2,7 @@ import type { HostTaskResult, RunEvent } from '../events.js'
 import { hostList } from '../host-ranges.js'
 import { playbookVariables } from '../run-names.js'
 import { isFailure, oneLine, seconds } from './format.js'
-import { createChecklist, type PlannedStep } from './steps.js'
+import { type Checklist, createChecklist, type PlannedStep } from './steps.js'
 
 export interface FinishedStep {
   readonly name: string
@@ -12,6 +12,8 @@ export interface FinishedStep {
 
 export interface Progress {
   handle(event: RunEvent): void
+  /** Follows steps that the run has planned itself. They are not all that it changes, so later plays are named again. */
+  follow(steps: readonly PlannedStep[]): void
   step(): string
   /** Names the current task, or what it waits for, and, once it takes long, its pending hosts. */
   task(): string
@@ -26,6 +28,9 @@ const newBatch = (hosts: readonly string[]) => ({
   hasFailed: false,
 })
 
+const checklistOf = (steps: readonly PlannedStep[]): Checklist | undefined =>
+  steps.some(({ turns }) => turns.length > 0) ? createChecklist(steps) : undefined
+
 /**
  * Follows the steps of a run: those of its plan, or else each play or batch that changes something. That has the name of the
  * play, unless its hosts set the variable `tsplay_step` to an action and its subjects, such as `[restart, web-1]`.
@@ -34,7 +39,8 @@ export function createProgress(
   planned: readonly PlannedStep[],
   onFinished: (step: FinishedStep) => void,
 ): Progress {
-  const checklist = planned.some(({ turns }) => turns.length > 0) ? createChecklist(planned) : undefined
+  let checklist = checklistOf(planned)
+  let isComplete = true
   let play = { name: '', phase: '', isRolling: false }
   let batch = newBatch([])
   let started = performance.now()
@@ -63,6 +69,7 @@ export function createProgress(
       onFinished({ name: oneLine(name), hasFailed, duration: seconds(performance.now() - started) })
     // The time of a planned step includes its preparation.
     if (!checklist || names.length > 0) started = performance.now()
+    if (!isComplete && checklist?.isDone()) checklist = undefined
   }
 
   const finishBatch = (): void => {
@@ -96,6 +103,10 @@ export function createProgress(
       else if (event.type === 'waiting') task.name = `waiting for ${event.subject}`
       else if (event.type === 'task_started' && event.task.includes === undefined)
         task = { name: event.task.name, started: performance.now(), pending: new Set(event.hosts) }
+    },
+    follow(steps) {
+      checklist = checklistOf(steps)
+      isComplete = false
     },
     step: () => oneLine(checklist?.current(turns()) ?? batchName()),
     task() {

@@ -17,6 +17,7 @@ export interface Checklist {
   current(turns: readonly Turn[]): string | undefined
   /** Marks turns as done if they have the planned proof, and names the steps that have advanced. */
   tick(turns: readonly Turn[]): string[]
+  isDone(): boolean
 }
 
 const keyOf = ({ phase, subject }: Turn): string => `${phase}\n${subject}`
@@ -41,5 +42,6 @@ export function createChecklist(planned: readonly PlannedStep[]): Checklist {
         for (const turn of done) open.delete(keyOf(turn))
         return `${number}. ${text}${open.size > 0 ? `: ${size - open.size} of ${size}` : ''}`
       }),
+    isDone: () => steps.every(({ open }) => open.size === 0),
   }
 }

@@ -78,7 +78,9 @@ async function addSample(scenario: Scenario, { cluster, output, samples }: Varia
 
 function scenarios(bed: TestBed): Scenario[] {
   const withoutChanges = async (run: Promise<Measured>, hosts: number): Promise<Measured> => {
-    checkRecap((await run).stdout, hosts, 0)
+    const { stdout } = await run
+    // The default output of cluster.yaml has only the last line of the recap.
+    if (!stdout.includes(`no changes on ${hosts} hosts, `)) checkRecap(stdout, hosts, 0)
     return run
   }
   const facts = Array.from({ length: 20 }, (_, index) => ({ set_fact: { [`fact_${index}`]: index } }))

@@ -20,7 +20,7 @@ export const secondRun: Bench = {
   name: 'second-run',
   async measure(bed, { runs = 3 }) {
     const { inventory, hosts } = await createCluster(bed, workingTree, 0)
-    const args = ['cluster.yaml', '-i', inventory]
+    const args = ['cluster.yaml', '-i', inventory, '--output', 'plain']
     const near = await medians(args, runs)
     const delayed = (ms: number) => withDelay(bed, hosts, ms, (more) => medians([...args, ...more], runs))
     const far = await delayed(farMs)

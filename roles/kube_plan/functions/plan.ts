@@ -70,6 +70,13 @@ export const kubeHasSteps = pure(({ batches = [] }: Registered): boolean =>
   batches.some(({ turns }) => turns.some(({ action }) => action !== 'none')),
 )
 
+/** Whether a plan has a step, or changes a setting. */
+export const kubeHasChanges = pure(
+  (plan: Registered): boolean =>
+    kubeHasSteps(plan) ||
+    (plan.batches ?? []).some(({ turns }) => turns.some(({ change }) => change.settings?.length)),
+)
+
 /** Whether a plan creates the cluster. */
 export const kubeCreates = pure(({ batches = [] }: Registered): boolean =>
   batches.some(({ turns }) => turns.some(({ action }) => action === 'create')),
@@ -96,24 +103,32 @@ export const kubePhaseOf = pure(
   }),
 )
 
-/** Builds the set_summary arguments from the plans of the playbook, and from the steps that hosts have recorded outside it. */
+/**
+ * Builds the set_summary arguments from the plans of the playbook, and from the steps that hosts have recorded outside it.
+ * A real run has done all but the latest plan.
+ */
 export const kubePlanSummary = pure(
-  (input: { hostvars: Planned; ansible_play_hosts_all: Hosts; ansible_play_hosts: Hosts }) => {
-    const { ansible_play_hosts_all: all, hostvars } = input
+  (input: {
+    hostvars: Planned
+    ansible_play_hosts_all: Hosts
+    ansible_play_hosts: Hosts
+    ansible_check_mode?: boolean
+  }) => {
+    const { ansible_play_hosts_all: all, hostvars, ansible_check_mode: isCheck = true } = input
     const active = new Set(input.ansible_play_hosts)
     const { kube_earlier_plans: earlier = [] } = hostvars[all[0]!]!
     // A host that is down has no extras.
     const extras = all
       .map((host) => hostvars[host]!.kube_plan_extras ?? [])
       .reduce((longest, each) => (each.length > longest.length ? each : longest))
-    const plans = [...earlier, latestPlan(all, hostvars)]
+    const plans = [...(isCheck ? earlier : []), latestPlan(all, hostvars)]
     const planned = plans.flatMap(({ batches = [], time = 0 }) => entriesOf(batches, time))
     const skipped = plans.at(-1)!.skips ?? []
     const others = [...plans, ...extras].flatMap((each) => each.warnings ?? [])
     const warnings = [...new Set([...skipped.map(({ warning }) => warning), ...others])]
     const objects = extras.flatMap((each) => each.objects ?? [])
     const inputs = extras.findLast((each) => each.inputs)?.inputs
-    const recorded = all.flatMap((host) => hostvars[host]!.kube_plan_steps ?? [])
+    const recorded = isCheck ? all.flatMap((host) => hostvars[host]!.kube_plan_steps ?? []) : []
     const failed = all.filter((host) => !active.has(host))
     const data: Summary = {
       ...summaryOf([...recorded, ...planned]),
@@ -129,6 +144,7 @@ export const kubePlanSummary = pure(
     const outline = outlineOf(data, {
       turns,
       risks,
+      isRunning: !isCheck,
       marked: marks.flatMap(({ settings, nodes }) => (settings.length > 0 ? nodes : [])),
       converges: plans.some(({ converges }) => converges),
       steps: stepsOf([...recorded, ...planned]),

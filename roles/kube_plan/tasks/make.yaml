@@ -8,4 +8,4 @@
   when: ansible_check_mode && kubeCreates(kube_plan)
 
 - import_tasks: main.yaml
-  when: ansible_check_mode
+  when: ansible_check_mode || (vars.tsplay_announces === true && kubeHasChanges(kube_plan))

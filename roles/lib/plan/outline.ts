@@ -15,6 +15,8 @@ export interface OutlineSource extends Pick<Plan, 'risks' | 'answers' | 'converg
   readonly steps: readonly Recorded[]
   /** The hosts whose labels and taints are among the settings. */
   readonly marked: string[]
+  /** Set in a real run. Nobody approves its plan, so only the steps name the new nodes. */
+  readonly isRunning?: boolean
   /** What the user has set for a new cluster. */
   readonly ownSettings: readonly OutlineChange[]
 }
@@ -70,7 +72,7 @@ export function outlineOf(plan: Summary, source: OutlineSource): OutlineInput {
   const wiped = nodesOf(steps, 'wipe').map(nameOf)
   return {
     changes: [
-      ...nodeChanges(machines, turns, source.servers),
+      ...(source.isRunning ? [] : nodeChanges(machines, turns, source.servers)),
       ...source.ownSettings,
       ...settingChanges(plan),
       ...(isKnown || steps.length === 0 || !source.converges ? [] : [unread]),

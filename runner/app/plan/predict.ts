@@ -49,7 +49,12 @@ export interface Prediction {
   readonly taskFiles: readonly string[]
 }
 
-const title = 'Plan'
+export const planTitle = 'Plan'
+
+export const redactedTexts = <T extends { readonly text: string }>(
+  all: readonly T[],
+  redactor: Redactor,
+): T[] => all.map((each) => ({ ...each, text: redactor.text(each.text) }))
 
 const usesFile = ({ planOut, planFile }: AppOptions): boolean => (planOut ?? planFile) !== undefined
 
@@ -65,7 +70,7 @@ function conclude(
   options: AppOptions,
   startMs: number,
 ): Omit<Prediction, 'loadedFiles' | 'taskFiles'> {
-  const [own, key, { redactor }] = [run.summaries.get(title), textOf(run, playbookVariables.planKey), run]
+  const [own, key, { redactor }] = [run.summaries.get(planTitle), textOf(run, playbookVariables.planKey), run]
   const outline = own?.outline ?? emptyOutline
   const unkeyed = 'the saved plan does not compare secrets, because the hosts have no key yet'
   const warnings = [...outline.warnings, ...(usesFile(options) && key === undefined ? [unkeyed] : [])]
@@ -74,10 +79,7 @@ function conclude(
   const failed = Object.keys(stats).filter((host) => hasFailed(stats[host]!))
   const all = planRows(plan, options.verbosity > 0)
   const incomplete = `Incomplete: the check ${failed.length > 0 ? `failed on ${hostList(failed)}` : 'has stopped'}.`
-  const rows = (isComplete ? all : all.with(-1, { text: incomplete })).map((row) => ({
-    ...row,
-    text: redactor.text(row.text),
-  }))
+  const rows = redactedTexts(isComplete ? all : all.with(-1, { text: incomplete }), redactor)
   return {
     ...{ exitCode: exitCode as ExitCode, isComplete, plan, findings, summaries, key, redactor },
     confirmation: options.asksForName ? textOf(run, playbookVariables.confirmation) : undefined,
@@ -99,7 +101,7 @@ export function reviewedIn({ plan, findings, redactor }: Prediction): Reviewed {
     ),
   ]
   return {
-    steps: plan.steps.map((step) => ({ ...step, text: redactor.text(step.text) })),
+    steps: redactedTexts(plan.steps, redactor),
     messages: new Set(messages.map(redactor.text)),
   }
 }
@@ -122,11 +124,14 @@ export async function predict(
     if (event.type !== 'run_finished') return event
     result = conclude(event, run, findings, options, startMs)
     const { summaries, lines, rows, isComplete } = result
-    const own = summaries.find((summary) => summary.title === title)
+    const own = summaries.find((summary) => summary.title === planTitle)
     if (!isComplete && !own) return event
     return {
       ...event,
-      summaries: [...summaries.filter((summary) => summary !== own), { ...own, title, lines, rows }],
+      summaries: [
+        ...summaries.filter((summary) => summary !== own),
+        { ...own, title: planTitle, lines, rows },
+      ],
     }
   }
   const extraVars = new Map([...options.extraVars, [engineVariables.needsKey, usesFile(options)]])

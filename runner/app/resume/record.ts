@@ -12,6 +12,7 @@ import {
   removeProgress,
   replaceProgress,
 } from '../../report/journal-files.js'
+import { engineVariables } from '../../run-names.js'
 import type { AppOptions } from '../options/options.js'
 import { findPreviousRun, type PreviousRun } from './find.js'
 import { stampOf, type WatchedFiles } from './watch-files.js'
@@ -70,7 +71,8 @@ function startOf({ plan, options, cwd }: Request): StartLine {
     tags,
     skipTags,
     startAtTask,
-    extraVars: checksumsOf(extraVars),
+    // A run may continue with another output.
+    extraVars: checksumsOf(new Map([...extraVars].filter(([name]) => name !== engineVariables.announces))),
   }
 }
 

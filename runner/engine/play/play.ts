@@ -100,7 +100,8 @@ export async function runPlay(
   const allHosts = isReordered ? playHosts(run, { ...play, order: 'inventory' }) : names
   const scope = taskScope(run, { ...batchOf(play), allHosts, hosts: active }, createHostRun('localhost'))
   const index = run.options.shard && { index: given.index }
-  const phase = run.options.extraVars.has(engineVariables.approved) && phaseOf(scope)
+  const { approved, announces } = engineVariables
+  const phase = [approved, announces].some((name) => run.options.extraVars.has(name)) && phaseOf(scope)
   run.emit({
     type: 'play_started',
     play: playName,

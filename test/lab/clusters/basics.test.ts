@@ -2,6 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { lab, noChanges, nodes, readyNodes, resetHosts, runOnAll } from '../roles/all-nodes.js'
 import { watchDisks } from '../roles/disks.js'
 import { changes, failures, play, readInventory, writeInventory } from '../roles/play.js'
+import { showCluster } from '../roles/shown.js'
 import { playCounted } from '../roles/work.js'
 
 let token: string
@@ -56,6 +57,15 @@ describe('a new cluster', () => {
     const check = await play(lab.inventoryPath, 'cluster', '--check', '--fail-on-change')
     expect([check.code, changes(check)]).toEqual([0, noChanges])
   })
+
+  it.each(['pipe', 'terminal'] as const)(
+    'reports only the nodes and the result without changes, in a %s',
+    async (place) => {
+      const { code, lines } = await showCluster(place, lab.inventoryPath)
+      expect([code, lines.length], lines.join('\n')).toEqual([0, 7])
+      expect(lines.at(-1)).toMatch(/^no changes on 5 hosts, /)
+    },
+  )
 
   it('stays within the limits for files, tasks, scripts and round trips on a run without changes', async () => {
     const { code, work } = await playCounted(lab.inventoryPath, 'cluster')
@@ -112,8 +122,10 @@ describe('a configuration change', () => {
       'agent-1',
       'sudo mkdir -p /etc/rancher/k3s/config.yaml.d && echo "node-label+: [a=b]" | sudo tee /etc/rancher/k3s/config.yaml.d/a.yaml',
     )
-    const restarted = await play(lab.inventoryPath, 'cluster')
-    expect(failures(restarted)).toBe('')
+    const { code, lines, steps, ticked } = await showCluster('terminal', lab.inventoryPath)
+    expect(code, lines.join('\n')).toBe(0)
+    expect(lines.length, lines.join('\n')).toBeLessThanOrEqual(30)
+    expect([steps, ticked]).toEqual([['1. restart agent-1'], ['1. restart agent-1']])
     const after = await runOnAll(startTimeCommand)
     expect(nodes.filter((name) => before[name] !== after[name])).toEqual(['agent-1'])
     expect(changes(await play(lab.inventoryPath, 'cluster'))).toEqual(noChanges)

@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process'
-import { cpSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { expectProblem, reportOf } from '../../real/driver/report.js'
@@ -11,6 +11,7 @@ import { ourLabDir } from '../ours.js'
 import { program } from '../program.js'
 import { watchDisks } from './disks.js'
 import { changes, failures, type PlayResult, play, readInventory, root, writeInventory } from './play.js'
+import { type Shown, showCluster } from './shown.js'
 
 const [initialVersion, nextVersion, newestVersion] = [
   'v1.33.10+k3s1',
@@ -25,6 +26,7 @@ const cgroupV1 = { server_config_yaml: kubelet, agent_config_yaml: kubelet }
 let lab: Lab
 let k3s: K3sHosts
 let etcd: EtcdWatch
+let creation: Shown
 
 /** Writes the lab inventory with the given k3s version, and with overrides for group and host variables. */
 const inventoryAt = (
@@ -103,12 +105,20 @@ beforeAll(async () => {
   k3s = k3sHosts(lab)
   etcd = watchEtcd(lab, nodes.slice(0, 3))
   await resetHosts()
-  const installed = await play(inventoryAt(initialVersion), 'cluster')
-  expect(failures(installed)).toBe('')
+  creation = await showCluster('pipe', inventoryAt(initialVersion))
+  expect(creation.code, creation.lines.join('\n')).toBe(0)
   await etcd.expectHealthy('made')
 })
 
 afterAll(resetHosts)
+
+it('cluster.yaml reports a creation in 30 lines, with each step and each node', () => {
+  const { lines, steps, ticked } = creation
+  expect(lines.length, lines.join('\n')).toBeLessThanOrEqual(30)
+  expect(nodes.filter((name) => steps.join().includes(name))).toEqual(nodes)
+  expect(ticked).toEqual(steps)
+  expect(lines.filter((line) => /^\S+ +Ready /.test(line))).toHaveLength(5)
+})
 
 describe('validation before an upgrade', () => {
   const expectRefusal = async (inventory: string): Promise<string> => {
@@ -303,6 +313,18 @@ describe('an upgrade with failures', () => {
     )
     expect(kept.text).toMatch(/^before-v1.34.2-k3s1[\s\S]*\n600\n/)
     expect(kept.text).toContain(`k3s-${initialVersion}`)
+  })
+
+  it('is refused once, with the line, if the inventory still has the old version', async () => {
+    const inventory = inventoryAt(initialVersion)
+    const line = readFileSync(inventory, 'utf8').split('k3s_version:')[0]!.split('\n').length
+    const { events } = await play(inventory, 'apply', '--check')
+    const problems = events.flatMap((event) =>
+      event.type === 'host_finished' ? event.result.items.flatMap((item) => item.problems ?? []) : [],
+    )
+    expect(problems).toMatchObject([
+      { code: 'version-skew', at: expect.stringContaining(`${inventory}:${line}:`) },
+    ])
   })
 })
 
