@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - description: |
-    Wipes nodes or pools, or removes the whole cluster with its data.
-    Named nodes are drained and removed first. Without names, it shows the cluster, and asks for its name.
+    Wipes nodes, or removes the cluster and its data.
+    Named nodes and pools are drained and removed first. Without names, it shows the cluster, and asks for its name.
     With --limit, it resets only hosts that are no longer nodes.
   tsplay_version: 0.9.0-dev
   listed: { Change nodes: 28 }

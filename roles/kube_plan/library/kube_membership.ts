@@ -36,7 +36,7 @@ export const kubeMembershipModule = defineControl({
   },
   args: z.strictObject({
     removes: z.enum(removals).describe('Which nodes leave.'),
-    reset: z.enum(resetStages).optional().describe('With `named`: the part of a reset.'),
+    reset: z.enum(resetStages).nullable().default(null).describe('With `named`: the part of a reset.'),
     names: z.array(name).default([]).describe('With `named`: names of nodes or of hosts.'),
     old: z.array(text).default([]).describe('With `old`: names of hosts or groups.'),
     pool: name.nullable().default(null).describe('A group of agents. Default: the whole inventory.'),
@@ -59,7 +59,10 @@ export const kubeMembershipModule = defineControl({
       .default({})
       .describe('Whether each reachable host has an installation.'),
     spares: z
-      .looseObject({ rc: int.optional(), stdout: z.string().optional() })
+      .looseObject({
+        rc: int.optional().describe('The exit code of kubectl.'),
+        stdout: z.string().optional().describe('Its output.'),
+      })
       .nullable()
       .default({})
       .transform((answer) => (answer ? readSpares(answer) : withoutApi))

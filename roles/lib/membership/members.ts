@@ -26,7 +26,7 @@ export const resetStages = ['check', 'wipe', 'join'] as const
 /** The command line and the inventory. */
 export interface MembershipRequest extends PoolRequest {
   readonly removes: (typeof removals)[number]
-  readonly reset?: (typeof resetStages)[number] | undefined
+  readonly reset?: (typeof resetStages)[number] | null
   readonly names: readonly string[]
   readonly old: readonly string[]
   /** Whether nodes that are not in the inventory leave. */
@@ -155,7 +155,7 @@ function withoutRemovals(unwanted: Hosts, members: Hosts, spare: Hosts, warnings
 /** The named nodes leave. In a reset, those that are no spares may join again. */
 function named(request: MembershipRequest, found: Found, spare: Hosts): Choice | Refused {
   const { reset, names, servers } = request
-  if (reset === undefined) return { members: { first: names, spare } }
+  if (!reset) return { members: { first: names, spare } }
   if (reset === 'join') return withJoins(planScale({ nodes: found.nodes, candidates: names }), request, found)
   const chosen = hostsToReset(request, found.nodes, found.hosts, spare)
   if ('problem' in chosen) return chosen
@@ -250,10 +250,10 @@ function withJoins(
     members: plan,
     says: [
       ...says,
-      ...(join.length > 0 && request.reset === undefined ? [`to join: ${join.join(', ')}`] : []),
+      ...(join.length > 0 && !request.reset ? [`to join: ${join.join(', ')}`] : []),
       ...(leave.length > 0 ? [`to leave, in this order: ${leave.join(', ')}`] : []),
       ...(prune && unlisted.length > 0 ? [`${strays}; will be removed`] : []),
     ],
-    warnings: !prune && unlisted.length > 0 && request.reset === undefined ? [warning] : [],
+    warnings: !prune && unlisted.length > 0 && !request.reset ? [warning] : [],
   }
 }

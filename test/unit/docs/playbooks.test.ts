@@ -33,7 +33,7 @@ it('docs/commands.md lists each shipped playbook once, and links to a page that 
 
 it('docs/commands.md lists the commands that ask', () => {
   const listed = /These ask:.*/.exec(read('docs/commands.md'))![0].match(/[a-z-]+(?=`)/g)!
-  const asking = playbooks.filter((name) => /^ {2}plan: ask$/m.test(read(`playbooks/${name}`)))
+  const asking = playbooks.filter((name) => /^ {2}plan: ask$|\basks: true\b/m.test(read(`playbooks/${name}`)))
   expect(listed.map((name) => `${name}.yaml`)).toEqual(asking.toSorted())
 })
 

@@ -24,7 +24,7 @@ it('each fail and assert has a code', () => {
 })
 
 it('the catalogue has exactly the codes in use, each once', () => {
-  const status = sources.find(({ path }) => path === 'roles/lib/status/status.ts')!
+  const status = sources.find(({ path }) => path === 'roles/lib/status/host.ts')!
   const used = new Set([
     ...checks
       .flatMap((args) => textOf(child(args, 'code')) ?? [])

@@ -1,7 +1,7 @@
 # The arguments of kube_membership that the command line and the inventory give.
 kube_membership_request:
   removes: <%= vars.kube_operation.removes %>
-  reset: <%= vars.kube_operation.reset ?? omit %>
+  reset: <%= vars.kube_operation.reset ?? null %>
   names: <%= vars.kube_requested_names ?? [] %>
   old: <%= cluster_scale_old %>
   pool: <%= cluster_scale_pool %>
