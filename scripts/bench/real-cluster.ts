@@ -4,6 +4,7 @@ import { parseArgs } from 'node:util'
 import { labDown } from '../../test/lab/lab.js'
 import { labDir } from '../../test/lab/paths.js'
 import { median } from './lib/statistics.js'
+import { isFloor } from './life/floor.js'
 import { type Operation, operationNames, withNeeded } from './life/operations.js'
 import { Site } from './life/site.js'
 import { isAnsible, type Sample } from './life/tools.js'
@@ -14,7 +15,7 @@ const usage = `Usage: npm run bench:cluster -- [--k3s FOLDER] [--operations A,B]
 
 Times the life of a cluster: ${operationNames.join(', ')}. The checkouts take turns.
 A checkout is a built tsplay, or k3s-ansible. That needs ansible-playbook with its collections on PATH, and k3s-install.sh in the
-folder of each version. Without --k3s, the stand-in runs.`
+folder of each version. The word floor stands for a bare script, which needs --k3s and one server. Without --k3s, the stand-in runs.`
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -25,11 +26,15 @@ const { values, positionals } = parseArgs({
     servers: { type: 'string', default: '1' },
   },
 })
-const checkouts = positionals.map((path) => resolve(path))
+const checkouts = positionals.map((path) => (isFloor(path) ? path : resolve(path)))
 const names = values.operations.split(',')
+const canRun = (checkout: string): boolean =>
+  isFloor(checkout)
+    ? values.k3s !== undefined && values.servers === '1'
+    : isAnsible(checkout) || existsSync(join(checkout, 'dist/runner/cli.cjs'))
 const isValid =
   checkouts.length > 0 &&
-  checkouts.every((each) => isAnsible(each) || existsSync(join(each, 'dist/runner/cli.cjs'))) &&
+  checkouts.every(canRun) &&
   names.every((name) => operationNames.includes(name)) &&
   [values.rounds, values.servers].every((count) => /^[1-9]\d*$/.test(count))
 if (!isValid) {

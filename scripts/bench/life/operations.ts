@@ -1,5 +1,6 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { type FloorOperation, isFloor, runFloor } from './floor.js'
 import { copyWithSsh, copyWithTsplay } from './large-file.js'
 import { largeManifest } from './manifests.js'
 import { type Site, spare } from './site.js'
@@ -18,18 +19,31 @@ export interface Operation {
 
 type Run = Operation['run']
 
-/** Runs a command of tsplay, or the playbook of k3s-ansible. */
+/** The playbook of k3s-ansible for each operation that all tools have. */
+const playbooks: Readonly<Record<FloorOperation, string>> = {
+  create: 'site.yml',
+  add: 'site.yml',
+  upgrade: 'upgrade.yml',
+  reset: 'reset.yml',
+}
+
+const isTsplay = (checkout: string): boolean => !isAnsible(checkout) && !isFloor(checkout)
+
+/** Runs a command of tsplay, or the same operation of another tool. */
 const command =
-  (args: readonly string[], playbook?: string): Run =>
-  async ({ inventory }, checkout) => {
-    if (!isAnsible(checkout)) return tsplay(checkout, inventory, args)
-    return playbook === undefined ? undefined : ansible(checkout, inventory, playbook)
+  (args: readonly string[], operation?: FloorOperation): Run =>
+  async (site, checkout) => {
+    if (isTsplay(checkout)) return tsplay(checkout, site.inventory, args)
+    if (operation === undefined) return undefined
+    return isFloor(checkout)
+      ? runFloor(site, operation)
+      : ansible(checkout, site.inventory, playbooks[operation])
   }
 
 const onlyTsplay =
   (run: Run): Run =>
   async (site, checkout) =>
-    isAnsible(checkout) ? undefined : run(site, checkout)
+    isTsplay(checkout) ? run(site, checkout) : undefined
 
 /** Adds the time until the cluster is ready to that of the command. */
 async function untilReady(site: Site, sample: Sample | undefined): Promise<Sample | undefined> {
@@ -39,16 +53,21 @@ async function untilReady(site: Site, sample: Sample | undefined): Promise<Sampl
 }
 
 const apply =
-  (playbook: string, changes: (site: Site) => Parameters<Site['update']>[0]): Run =>
+  (operation: FloorOperation, changes: (site: Site) => Parameters<Site['update']>[0]): Run =>
   async (site, checkout) => {
     site.update(changes(site))
-    return untilReady(site, await command(['apply', '--yes'], playbook)(site, checkout))
+    return untilReady(site, await command(['apply', '--yes'], operation)(site, checkout))
   }
 
 const emptyPlan = ['plan', '--fail-on-change']
 
 const remove: Run = async (site, checkout) => {
   const sample = await command(['remove-node', '-e', `node=${spare}`, '--yes'])(site, checkout)
+  // The other tools have no removal, but their later operations must have the same nodes.
+  if (!sample) {
+    await site.lab.fresh(spare)
+    await site.lab.exec('server-1', `sudo k3s kubectl delete node ${spare}`)
+  }
   site.update({ hasSpare: false })
   return untilReady(site, sample)
 }
@@ -72,7 +91,7 @@ const needs = ['create']
 const operations: readonly Operation[] = [
   { name: 'copy', title: '200 MB to three hosts', needs: [], run: onlyTsplay(copyWithTsplay) },
   { name: 'copy', title: 'the same with `ssh`', needs: [], run: onlyTsplay(copyWithSsh) },
-  { name: 'create', title: 'create', needs: [], run: apply('site.yml', () => ({})) },
+  { name: 'create', title: 'create', needs: [], run: apply('create', () => ({})) },
   { name: 'status', title: '`status`', needs, run: command(['status']) },
   { name: 'plan', title: 'empty `plan`', needs, run: command(emptyPlan) },
   {
@@ -81,11 +100,11 @@ const operations: readonly Operation[] = [
     needs,
     run: command([...emptyPlan, '--no-prefetch']),
   },
-  { name: 'add', title: 'one more agent', needs, run: apply('site.yml', () => ({ hasSpare: true })) },
-  { name: 'remove', title: 'one agent less', needs: [...needs, 'add'], run: onlyTsplay(remove) },
-  { name: 'upgrade', title: 'upgrade', needs, run: apply('upgrade.yml', nextVersion) },
+  { name: 'add', title: 'one more agent', needs, run: apply('add', () => ({ hasSpare: true })) },
+  { name: 'remove', title: 'one agent less', needs: [...needs, 'add'], run: remove },
+  { name: 'upgrade', title: 'upgrade', needs, run: apply('upgrade', nextVersion) },
   { name: 'manifests', title: 'empty `plan` with 5 MB of manifests', needs, run: onlyTsplay(planManifests) },
-  { name: 'reset', title: 'reset', needs, run: command(['reset', '-e', 'confirm=tsplay-lab'], 'reset.yml') },
+  { name: 'reset', title: 'reset', needs, run: command(['reset', '-e', 'confirm=tsplay-lab'], 'reset') },
 ]
 
 export const operationNames = [...new Set(operations.map(({ name }) => name))]
