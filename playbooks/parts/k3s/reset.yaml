@@ -14,4 +14,5 @@
 - name: Remove k3s
   hosts: <%= k3s_hosts %>
   become: true
-  roles: [k3s_reset]
+  # A server that leaves others behind must hand over its leases.
+  roles: [{ role: k3s_reset, vars: { k3s_reset_kills: <%= k3s_servers.every(host => ansible_play_hosts.includes(host)) %> } }]

@@ -32,6 +32,11 @@
   import_tasks: user.yaml
   when: "!k3s_reset_keep.includes('user')"
 
+- name: End k3s without a graceful shutdown
+  script: kill.sh <%= k3sResetServices({ k3s_reset_owned_items }).map(quote).join(' ') %>
+  changed_when: false
+  when: vars.k3s_reset_kills === true && k3s_reset_has_work && facts.init === 'systemd' && !ansible_check_mode
+
 - name: Stop k3s
   service: { name: <%= item %>, state: stopped, enabled: false, timeout: <%= k3s_stop_timeout %> }
   loop: <%= k3sResetServices({ k3s_reset_owned_items }) %>
