@@ -16,6 +16,8 @@ export interface Results {
   k3s_state: ResultOf<typeof k3sServiceState>
   /** What the node needs. */
   k3s_due: Due
+  /** The name of the node, if this run has started it for the first time. */
+  k3s_new_node: string
 
   /** Set once the files of the release are on the host. */
   k3s_at_hand: boolean

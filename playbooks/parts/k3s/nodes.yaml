@@ -63,3 +63,10 @@
   any_errors_fatal: <%= kube_operation.changes !== 'joins' %>
   tasks:
     - import_role: { name: k3s_agent, tasks_from: *tasks }
+
+- name: Start the first pods of new nodes
+  hosts: <%= k3sNewNodes(k3s_nodes, hostvars) %>
+  become: true
+  gather_facts: false
+  tasks:
+    - import_role: { name: k3s_service, tasks_from: wake-pods }

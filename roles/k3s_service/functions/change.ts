@@ -1,7 +1,9 @@
 import { pure } from 'tsplay'
 import { type ServerAnswer, viewCluster } from 'tsplay/roles/lib/cluster/cluster-view.js'
+import type { Hosts, HostVars } from 'tsplay/roles/lib/cluster/types.js'
 import { dueOf } from 'tsplay/roles/lib/k3s/service/change.js'
 import type { ServiceFile } from 'tsplay/roles/lib/k3s/types.js'
+import type { Results } from '../interface.js'
 
 type Compared = { readonly results?: readonly { item: ServiceFile; differs?: string | null }[] }
 
@@ -36,4 +38,10 @@ export const k3sLacksMember = pure(
   (answer: ServerAnswer & { answered: boolean }, node: string): boolean =>
     answer.answered &&
     !viewCluster(new Map([['', answer]]), []).nodes.some(({ name, etcd }) => etcd && name === node),
+)
+
+/** Returns the hosts that have become nodes in this run. */
+export const k3sNewNodes = pure(
+  (hosts: Hosts, hostvars: HostVars<Partial<Pick<Results, 'k3s_new_node'>>>): Hosts =>
+    hosts.filter((host) => hostvars[host]!.k3s_new_node !== undefined),
 )

@@ -155,7 +155,7 @@ const unlisted: Readonly<Record<string, string>> = {
     ...['firewalld', 'helm', 'helm_repository', 'k8s', 'k8s_info', 'k8s_manifest', 'k8s_node', 'k8s_wait'],
     ...['k3s_docker_cluster', 'k3s_docker_remove', 'node_conformance_host'],
     ...['helm_info', 'k8s_drain', 'k8s_scale', 'kube_volumes', 'kube_objects', 'kube_failed_charts'],
-    ...['kube_traefik_info', 'kubeadm_images', 'k3s_join_token'],
+    ...['kube_traefik_info', 'kubeadm_images', 'k3s_join_token', 'k3s_wake_pods'],
     ...['kube_defragment', 'kube_evidence', 'kube_probe', 'kube_space', 'k3s_reset_script'],
     ...['k3s_cluster_info', 'k3s_command', 'k3s_start', 'mysql_db', 'mysql_query', 'mysql_user'],
     ...['mysql_variables', 'postgresql_db', 'postgresql_ext', 'postgresql_privs', 'postgresql_query'],

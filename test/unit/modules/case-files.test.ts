@@ -37,6 +37,7 @@ const testedElsewhere: Readonly<Record<string, readonly [why: string, test: stri
   k3s_disabled_components: ['a manifest of k3s', 'test/unit/roles/machines/node-files.test.ts'],
   kube_manifest_file: ['a manifest of k3s', 'test/unit/roles/machines/node-files.test.ts'],
   kube_objects: ['a cluster', 'test/integration/roles/kubernetes/helm.test.ts'],
+  k3s_wake_pods: ['a cluster', 'test/integration/roles/kubernetes/first-pods.test.ts'],
   kube_traefik_info: ['a cluster', 'test/integration/roles/kubernetes/helm.test.ts'],
   kube_failed_charts: ['a cluster', 'test/integration/roles/kubernetes/helm.test.ts'],
   kubeadm_images: ['a container runtime', 'test/processes/roles/kubeadm/images.test.ts'],

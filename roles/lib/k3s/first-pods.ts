@@ -1,0 +1,42 @@
+import type { KubeObject } from '../kubernetes/manifest.js'
+import { labelsOf } from '../objects/kinds.js'
+
+const chartLabel = 'helmcharts.helm.cattle.io/chart'
+
+/** The labels of the pods that k3s brings, in kube-system. */
+const packagedLabels: Readonly<Record<string, RegExp>> = {
+  'k8s-app': /^(kube-dns|metrics-server)$/,
+  app: /^local-path-provisioner$/,
+  [chartLabel]: /^traefik(-crd)?$/,
+  'svccontroller.k3s.cattle.io/svcname': /./,
+}
+
+const isPackaged = (pod: KubeObject): boolean =>
+  Object.entries(labelsOf(pod)).some(([name, value = '']) => packagedLabels[name]?.test(value))
+
+const phaseOf = (pod: KubeObject): string => Object(pod.status).phase
+
+export interface FirstPods {
+  /** The packaged pods that have no sandbox, so that no container of theirs has started. */
+  readonly waiting: readonly string[]
+  /** Those of them that the kubelet should try now. */
+  readonly due: readonly string[]
+}
+
+/** Judges the pods of kube-system on new nodes. Traefik's Job would fail and back off before the Job of its CRDs has finished. */
+export function firstPods(pods: readonly KubeObject[], nodes: readonly string[]): FirstPods {
+  const waiting = pods.filter(
+    (pod) =>
+      isPackaged(pod) &&
+      nodes.includes(Object(pod.spec).nodeName) &&
+      phaseOf(pod) === 'Pending' &&
+      !Object(pod.status).podIP &&
+      !pod.metadata.deletionTimestamp,
+  )
+  const lacksCrds = pods.some(
+    (pod) => labelsOf(pod)[chartLabel] === 'traefik-crd' && ['Pending', 'Running'].includes(phaseOf(pod)),
+  )
+  const due = waiting.filter((pod) => !lacksCrds || labelsOf(pod)[chartLabel] !== 'traefik')
+  const namesOf = (some: readonly KubeObject[]) => some.map(({ metadata }) => metadata.name)
+  return { waiting: namesOf(waiting), due: namesOf(due) }
+}
