@@ -2,7 +2,8 @@ import { defineModule, z } from 'tsplay'
 import { seconds } from 'tsplay/kit'
 import { firstPods } from 'tsplay/roles/lib/k3s/first-pods.js'
 import { kubectl, kubectlLine, nodeName } from 'tsplay/roles/lib/kubernetes/args.js'
-import { getKind, runKubectl } from 'tsplay/roles/lib/kubernetes/client.js'
+import { type Client, printedObjects, runKubectl } from 'tsplay/roles/lib/kubernetes/client.js'
+import type { KubeObject } from 'tsplay/roles/lib/kubernetes/manifest.js'
 import { poll } from 'tsplay/roles/lib/kubernetes/readiness.js'
 
 const args = z.strictObject({
@@ -12,7 +13,12 @@ const args = z.strictObject({
 })
 
 const namespace = '--namespace=kube-system'
-const unfinished = '--field-selector=status.phase!=Succeeded'
+
+/** Returns none if the API does not answer: a shortcut is not worth a wait. */
+async function readPods(client: Client): Promise<KubeObject[]> {
+  const completed = await runKubectl(client, ['get', 'pods', namespace, '-o', 'json'])
+  return completed.code === 0 && !completed.truncated ? printedObjects(completed) : []
+}
 
 export const k3sWakePods = defineModule({
   name: 'k3s_wake_pods',
@@ -28,24 +34,16 @@ export const k3sWakePods = defineModule({
   diff: () => ({ summary: ['wait for the first pods'], waits: true, data: undefined }),
   async apply(host, { nodes, kubectl, timeout }) {
     const client = { host, kubectl: kubectlLine(kubectl), timeout }
+    const limit = `--request-timeout=${Math.ceil(timeout)}s`
     const wake = async (): Promise<readonly string[]> => {
-      const pods = await getKind(client, ['pods', namespace, unfinished])
-      const { waiting, due } = firstPods(pods ?? [], nodes)
-      const mark = [
-        `tsplay.dev/woken=${Date.now()}`,
-        '--overwrite',
-        `--request-timeout=${Math.ceil(timeout)}s`,
-      ]
-      if (due.length > 0) await runKubectl(client, ['annotate', 'pods', ...due, namespace, ...mark])
+      const { waiting, due } = firstPods(await readPods(client), nodes)
+      const mark = `tsplay.dev/woken=${Date.now()}`
+      if (due.length > 0)
+        await runKubectl(client, ['annotate', 'pods', ...due, mark, '--overwrite', namespace, limit])
       return waiting
     }
-    return {
-      waiting: await poll(
-        host,
-        { wait_timeout: timeout, wait_sleep: 0.5 },
-        wake,
-        ({ length }) => length === 0,
-      ),
-    }
+    const isOver = (waiting: readonly string[]): boolean =>
+      waiting.length === 0 || host.isInterrupted?.() === true
+    return { waiting: await poll(host, { wait_timeout: timeout, wait_sleep: 0.5 }, wake, isOver) }
   },
 })
