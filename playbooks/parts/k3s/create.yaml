@@ -16,3 +16,6 @@
   become: true
   any_errors_fatal: true
   roles: [{ role: k3s_agent, vars: { k3s_start_only: true } }]
+
+# The first server may have its pods already. The kubelet's own retry would start both Jobs of Traefik at once.
+- import_playbook: first-pods.yaml

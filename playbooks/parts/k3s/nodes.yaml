@@ -64,9 +64,5 @@
   tasks:
     - import_role: { name: k3s_agent, tasks_from: *tasks }
 
-- name: Start the first pods of new nodes
-  hosts: <%= k3sNewNodes(k3s_nodes, hostvars) %>
-  become: true
-  gather_facts: false
-  tasks:
-    - import_role: { name: k3s_service, tasks_from: wake-pods }
+- import_playbook: first-pods.yaml
+  when: kube_operation.changes !== 'version'

@@ -24,10 +24,6 @@
     kube_checkpoint: "<%= facts.k3s.role === null || k3s_found.rejoins ? null : k3sCheckpoint(k3s_layout, facts.k3s, k3s_loaded_lines, k3s_due.change) %>"
     kube_since: "<%= k3s_due.start === null || (vars.k3s_started_early && facts.k3s.role === null) ? null : vars.k3s_started.began ?? null %>"
 
-- name: Remember the new node
-  set_fact: { k3s_new_node: <%= k3s_node_name %> }
-  when: facts.k3s.role === null && k3s_is_node && !k3s_awaits_network && !ansible_check_mode
-
 # Do this before recording Ready, so that the next run repeats both steps if this one is interrupted in between.
 - name: Record that the upgrade is finished
   file: { path: <%= k3s_left_file %>, state: absent }
