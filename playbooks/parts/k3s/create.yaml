@@ -18,4 +18,9 @@
   roles: [{ role: k3s_agent, vars: { k3s_start_only: true } }]
 
 # The first server may have its pods already. The kubelet's own retry would start both Jobs of Traefik at once.
-- import_playbook: first-pods.yaml
+- name: Start the first pods of a new cluster
+  hosts: <%= k3sNewNodes(groups.all, hostvars) %>
+  become: true
+  gather_facts: false
+  tasks:
+    - include_role: { name: k3s_service, tasks_from: wake-pods }

@@ -64,5 +64,9 @@
   tasks:
     - import_role: { name: k3s_agent, tasks_from: *tasks }
 
-- import_playbook: first-pods.yaml
-  when: kube_operation.changes !== 'version'
+- name: Start the first pods of new nodes
+  hosts: <%= k3sNewNodes(groups.all, hostvars) %>
+  become: true
+  gather_facts: false
+  tasks:
+    - include_role: { name: k3s_service, tasks_from: wake-pods }

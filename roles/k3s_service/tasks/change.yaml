@@ -24,6 +24,8 @@
     kube_checkpoint: "<%= facts.k3s.role === null || k3s_found.rejoins ? null : k3sCheckpoint(k3s_layout, facts.k3s, k3s_loaded_lines, k3s_due.change) %>"
     kube_since: "<%= k3s_due.start === null || (vars.k3s_started_early && facts.k3s.role === null) ? null : vars.k3s_started.began ?? null %>"
 
+- import_tasks: new-node.yaml
+
 # Do this before recording Ready, so that the next run repeats both steps if this one is interrupted in between.
 - name: Record that the upgrade is finished
   file: { path: <%= k3s_left_file %>, state: absent }

@@ -22,10 +22,6 @@
   include_tasks: change.yaml
   when: kube_may_change && k3s_needs_change && vars.k3s_start_only !== true
 
-- name: Remember the new node
-  set_fact: { k3s_new_node: <%= k3s_node_name %> }
-  when: kube_may_change && facts.k3s.role === null && k3s_is_node && !k3s_awaits_network && !ansible_check_mode
-
 # These files differ only in what k3s does not read.
 - name: Rewrite files without a restart
   include_tasks: configure.yaml

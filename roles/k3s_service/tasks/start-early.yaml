@@ -43,3 +43,5 @@
 
     - name: Mark the node as started early
       set_fact: { k3s_started_early: true }
+
+    - import_tasks: new-node.yaml
