@@ -1,25 +1,12 @@
 import { defineModule, ModuleFailure, z } from 'tsplay'
-import { bool, outputText, path, seconds, service, shellScript, withCode } from 'tsplay/kit'
+import { bool, outputText, seconds, service, shellScript, withCode } from 'tsplay/kit'
 import { logPatterns } from 'tsplay/roles/lib/k3s/service/failures.js'
-import { heartbeatFunction } from 'tsplay/roles/lib/k3s/service/heartbeat.js'
 import { logFunctions, logValues, readLog, unit } from 'tsplay/roles/lib/k3s/service/log.js'
-import { nodeName } from 'tsplay/roles/lib/kubernetes/args.js'
 
 const args = z.strictObject({
   unit,
   restart: bool.default(false).describe('Restart the service if it is running.'),
   timeout: seconds.default(300).describe('Time limit of the start, in seconds.'),
-  new_agent: z
-    .strictObject({
-      node: nodeName.describe('Name of its node.'),
-      binary: path.describe('Path of k3s.'),
-      data_dir: path.describe('Data directory of k3s.'),
-    })
-    .nullable()
-    .default(null)
-    .describe(
-      'For an agent whose Node did not exist before: renews its heartbeat once, which ends a wait of k3s.',
-    ),
 })
 
 type Args = z.output<typeof args>
@@ -34,8 +21,8 @@ const asService = ({ unit: name, restart, timeout }: Args) =>
 const script = shellScript(
   'k3s-start',
   'apply',
-  ['unit', 'verb', 'limit', 'errors', 'repeated', 'permanent', 'transient', 'node', 'binary', 'data_dir'],
-  `${logFunctions}${heartbeatFunction}find_init
+  ['unit', 'verb', 'limit', 'errors', 'repeated', 'permanent', 'transient'],
+  `${logFunctions}find_init
 exit_with() { echo "$1"; log_errors; exit 0; }
 start() {
   exec >/dev/null 2>&1 </dev/null
@@ -68,7 +55,6 @@ while :; do
     count=$((count + 1))
     if is_past_deadline; then kill "$job"; exit_with timeout; fi
     if [ $((count % 10)) -eq 0 ] && is_crash_looping; then kill "$job"; exit_with crash_loop; fi
-    renew_heartbeat
     sleep 0.3
   done
   if wait "$job"; then break; fi
@@ -123,16 +109,13 @@ export const k3sStart = defineModule({
       return { summary: [`wait for the start of ${args.unit}.service`], differences: [], data: 'wait' }
     return change && { ...change, data: args.restart && !isDown ? 'restart' : 'start' }
   },
-  async apply(host, { unit, timeout, new_agent }, { data: action }) {
+  async apply(host, { unit, timeout }, { data: action }) {
     // If a start is already in progress, `systemctl start` waits for it.
     const verb = action === 'wait' ? 'start' : action
     const { final: repeated, lasting: permanent, passing: transient } = logPatterns
     const values = { unit, verb, limit: `${Math.ceil(timeout)}`, repeated, permanent, transient }
     const completed = await host.run(
-      script(
-        { ...values, ...logValues, ...(new_agent ?? { node: '', binary: '', data_dir: '' }) },
-        { timeoutMs: (timeout + 60) * 1000 },
-      ),
+      script({ ...values, ...logValues }, { timeoutMs: (timeout + 60) * 1000 }),
     )
     const [outcome = '', ...log] = outputText(completed.stdout).split('\n')
     if (outcome === 'started') return action === 'wait' ? {} : { began: Number(log[0]) }

@@ -18,11 +18,7 @@
         <%= k3s_openrc ? ['/etc/init.d/' + facts.k3s.unit] : ['', '.env', '.d'].map(suffix => `${systemd_dir}/${facts.k3s.unit}.service${suffix}`) %>
 
 - name: Start k3s
-  k3s_start:
-    unit: <%= k3s_unit %>
-    restart: <%= k3s_restart %>
-    timeout: <%= k3s_start_timeout %>
-    new_agent: "<%= k3s_is_new_agent ? { node: k3s_node_name, binary: k3s_binary_path, data_dir: k3s_data_dir } : null %>"
+  k3s_start: { unit: <%= k3s_unit %>, restart: <%= k3s_restart %>, timeout: <%= k3s_start_timeout %> }
   register: k3s_started
 
 - name: Record the loaded files

@@ -59,9 +59,6 @@ k3s_joining_turn: <%= kube_planned_turn ?? kubeTurn(vars.kube_plan, 'check', inv
 k3s_replaced_nodes: <%= k3s_joining_turn?.replaces ?? [] %>
 # A node that has started before has a record of the files that it loaded.
 k3s_is_first_start: <%= vars.k3s_state.loaded_digest === null %>
-# A former Node of the same name could still show the status of another kubelet.
-k3s_is_new_agent: >-
-  <%= !kube_is_server && facts.k3s.role === null && (vars.k3s_started_early === true || (kube_api_host !== null && kube_known_node === null)) %>
 k3s_restart: <%= vars.k3s_due.start === 'restart' || vars.k3s_state.outdated %>
 
 k3s_loaded_lines: "<%= [vars.k3s_state.loaded_digest, vars.k3s_state.ready ? 'ready' : null] %>"
