@@ -23,7 +23,7 @@
     - include_role: { name: kube_plan, tasks_from: members/spare }
       when:
         - vars.kube_reads !== 'servers' && kube_refused !== 'servers'
-        - kube_declared_sizes.length > 0 || kubeMayHaveSpares(kube_servers, kube_agents, hostvars)
+        - kube_declared_sizes.length > 0 || kubeMayHaveSpares(kube_distribution, kube_servers, kube_agents, hostvars)
 
     - import_role: { name: kube_cluster, tasks_from: ownership/require }
       when: "kube_is_server ? kube_refused !== 'none' : kube_refused === 'all' && !kube_spare.includes(inventory_hostname)"

@@ -5,6 +5,8 @@ import type { GroupName } from 'tsplay/roles/kube_common/interface.js'
 import type { Hosts, HostVars } from 'tsplay/roles/lib/cluster/types.js'
 import type { Membership } from 'tsplay/roles/lib/membership/members.js'
 import { spareConfigMap } from 'tsplay/roles/lib/membership/spares.js'
+import { type InstallationVars, readHosts } from 'tsplay/roles/lib/ownership/installations.js'
+import { type Distribution, findCluster } from 'tsplay/roles/lib/ownership/owner.js'
 import type { Assessment } from 'tsplay/roles/lib/state/assessment.js'
 import type { Operation } from '../interface.js'
 
@@ -51,9 +53,9 @@ type Owned = HostVars<Partial<Pick<OwnershipResults, 'kube_owner'>>>
 
 /** Whether the record of spare hosts may matter: the cluster exists, and an agent of the run may not belong to it. */
 export const kubeMayHaveSpares = pure(
-  (servers: Hosts, agents: Hosts, hostvars: Owned): boolean =>
+  (distribution: Distribution, servers: Hosts, agents: Hosts, hostvars: Owned & InstallationVars): boolean =>
     agents.some((host) => (hostvars[host]!.kube_owner?.state ?? 'this') !== 'this') &&
-    servers.some((host) => (hostvars[host]!.kube_owner?.state ?? 'this') === 'this'),
+    findCluster(distribution, readHosts(servers, hostvars), []).servers.length > 0,
 )
 
 /** Returns the empty hosts that have no file of tsplay. */

@@ -29,16 +29,7 @@ UNIT
 
 start() { systemctl start "$@" k3s; }
 
-# The network policy controller of a new agent may wait 30 s for a heartbeat.
-join() {
-  start --no-block
-  until [ -e /run/flannel/subnet.env ]; do sleep 0.1; done
-  export KUBECONFIG="$data/agent/kubelet.kubeconfig"
-  node=/api/v1/nodes/$(hostname)
-  until kube get --raw "$node" | sed "s/\(\"lastHeartbeatTime\":\"\)[^\"]*/\1$(date -u +%FT%TZ)/g" |
-    "$k3s" kubectl replace --raw "$node/status" -f - >/dev/null; do sleep 0.1; done
-  start
-}
+join() { start; }
 
 upgrade() {
   systemctl stop k3s

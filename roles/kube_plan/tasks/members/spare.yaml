@@ -20,7 +20,7 @@
     groups: <%= groups %>
     sizes: <%= kube_declared_sizes %>
     installed: <%= kubeInstalledHosts({ kube_nodes, hostvars }) %>
-    spares: "<%= !kube_may_have_spares ? {} : kube_answers.length > 0 ? kube_spare_record : null %>"
+    spares: "<%= !kube_may_have_spares ? {} : kube_answers.length > 0 ? vars.kube_spare_record : null %>"
     untouched: <%= kubeUntouchedHosts(kube_agents, hostvars) %>
   run_once: true
   register: kube_pools

@@ -14,4 +14,4 @@ kube_membership_request:
 
 kube_blocking_nodes: <%= kubeBlockingNodes(kubeAssessment(kube_spec, kube_state)) %>
 
-kube_may_have_spares: <%= kubeMayHaveSpares(kube_servers, kube_agents, hostvars) %>
+kube_may_have_spares: <%= kubeMayHaveSpares(kube_distribution, kube_servers, kube_agents, hostvars) %>
