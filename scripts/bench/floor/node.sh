@@ -27,7 +27,7 @@ UNIT
   systemctl enable --quiet k3s
 }
 
-start() { systemctl start "$@" k3s; }
+start() { systemctl start k3s; }
 
 join() { start; }
 

@@ -57,7 +57,7 @@ const cases: readonly (readonly [title: string, playbook: string, guard: string,
     { vars: { api_vip: k3s.address('server-1').replace(/\d+$/, '5') }, args: ['--limit=server-1'] },
   ],
   ['a weak token', 'token', 'rotate.yaml', { vars: { new_token: 'guessable' } }],
-  ['a reset with a wrong name', 'reset', 'reset.yaml', { vars: { confirm: 'another' } }],
+  ['a reset with a wrong name', 'reset', 'reset/cluster.yaml', { vars: { confirm: 'another' } }],
   ['a restore over a working cluster', 'restore', 'k3s_restore/', { vars: { backup } }],
   ['a damaged backup', 'restore', 'k3s_restore/tasks/backup.yaml', { vars: { backup: damaged, confirm } }],
   [
