@@ -195,7 +195,7 @@ describe('a terminal prompt', () => {
   it('fails before touching any host if there is no terminal', () => {
     const ran = run('-i', lab.inventoryPath, 'reset.yaml')
     expect(ran.stderr).toMatch(
-      /reset\.yaml:\d+:\d+: error: 'typed_name' needs an answer, but there is no terminal/,
+      /reset\/cluster\.yaml:\d+:\d+: error: 'typed_name' needs an answer, but there is no terminal/,
     )
     expect(ran.status).toBe(1)
   })
