@@ -24,7 +24,7 @@ export const withoutApi: SpareRecord = unknown(
   'Repeat the command once the cluster runs',
 )
 
-/** What kubectl has printed for the ConfigMap: nothing if there is none. */
+/** The result of kubectl. Its output is empty if the ConfigMap does not exist. */
 export interface SpareAnswer {
   readonly rc?: number | undefined
   readonly stdout?: string | undefined

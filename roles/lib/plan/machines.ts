@@ -76,7 +76,7 @@ export function nodeChanges(
       return {
         action,
         kind: 'node',
-        text: `${members.has(host) ? 'etcd member' : 'node'} ${name}${name === host ? '' : ` (${host})`}${action === 'create' && servers.includes(host) ? ', a server' : ''}${action === 'change' ? ' starts anew' : ''}`,
+        text: `${members.has(host) ? 'etcd member' : 'node'} ${name}${name === host ? '' : ` (${host})`}${action === 'create' && servers.includes(host) ? ', a server' : ''}${action === 'change' ? ' is reset' : ''}`,
       }
     })
   const newServers = hostsTo('add').filter((host) => servers.includes(host))

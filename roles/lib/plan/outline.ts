@@ -15,7 +15,7 @@ export interface OutlineSource extends Pick<Plan, 'risks' | 'answers' | 'converg
   readonly steps: readonly Recorded[]
   /** The hosts whose labels and taints are among the settings. */
   readonly marked: string[]
-  /** Set in a real run. Nobody approves its plan, so only the steps name the new nodes. */
+  /** Set outside check mode. That plan needs no approval, so only the steps name the new nodes. */
   readonly isRunning?: boolean
   /** What the user has set for a new cluster. */
   readonly ownSettings: readonly OutlineChange[]
