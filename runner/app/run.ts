@@ -200,7 +200,8 @@ async function executeAll(
       return await (await import('./plan/announce.js')).runAnnounced(loaded, options, context)
     const runs = options.result ? withResult(loaded) : loaded
     const asks = options.asksForName && !options.extraVars.has('confirm') && mayAsk(options, context)
-    const review = asks ? 'ask' : options.review
+    const isAskingSet = !options.review && options.asksWith?.some((name) => options.extraVars.has(name))
+    const review = asks || isAskingSet ? 'ask' : options.review
     if (!review) return await runs.run(options, context)
     return await (await import('./plan/review.js')).runReviewed(runs, { ...options, review }, context)
   } finally {

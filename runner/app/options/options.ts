@@ -62,6 +62,8 @@ export interface AppOptions extends Omit<RunFields, OptionalField>, Partial<Pick
   readonly planJson?: boolean | undefined
   /** Shows progress and results, but the tasks only with `-v`. */
   readonly isBrief?: boolean | undefined
+  /** The variables that make a command ask, also if `-e` sets them. */
+  readonly asksWith?: readonly string[] | undefined
   /** With `isBrief`, shows the plan that the real run makes, and ticks its steps. */
   readonly announcesPlan?: boolean | undefined
   /** In a terminal, asks for what is missing, such as unknown host keys, instead of failing. */

@@ -70,11 +70,8 @@ function parse(command: PlaybookCommand, argv: readonly string[], cwd: string) {
   const run = withFlags(flags, { argv, values, operands: positionals, cwd }, () =>
     readOptions({ ...given, ...(name === 'plan' && { check: true }) }, [playbook], ansible),
   )
-  const asks =
-    header.plan === 'ask' ||
-    [...flags].some(
-      ([variable, option]) => option.asks && (positionals.length > 0 || run.extraVars.has(variable)),
-    )
+  const asksWith = [...flags].flatMap(([variable, option]) => (option.asks ? variable : []))
+  const asks = header.plan === 'ask' || asksWith.some((variable) => run.extraVars.has(variable))
   const partial = refusedOptions.find((each) => given[each] !== undefined)
   if (partial && (asks || name === 'plan')) throw usage(`--${partial} cannot be used with tsplay ${name}`)
   if (yes && !asks && header.plan === 'show')
@@ -83,6 +80,7 @@ function parse(command: PlaybookCommand, argv: readonly string[], cwd: string) {
   const options: AppOptions = {
     ...run,
     review: run.check ? header.plan && 'show' : asks ? consent : undefined,
+    asksWith,
     // A user's replacement may not name its confirmation.
     asksForName: header.plan === 'confirm' && !run.check && !partial && !replacementOf(playbook, cwd),
     result: resultFormat({ flags, hasResult }, run, values.output),

@@ -80,6 +80,7 @@ export async function resetNodes(cluster: Cluster): Promise<void> {
   assert.match(await run(cluster, 'reset agent-2 agent-7 --yes', 2), /is called agent-7/)
   assert.match(await run(cluster, 'reset server --yes', 2), /no server would be left/)
   assert.match(await run(cluster, 'reset agent-2', 3), /uninstall \w+ on agent-2.*add --yes/)
+  assert.match(await run(cluster, 'reset -e cluster_reset_nodes=agent-2', 3), /Nothing was changed/)
   assert.deepEqual(await readyNodes(cluster), before)
 
   assert.match(await run(cluster, 'reset agent-2 --yes'), /the next tsplay .* joins agent-2 again/)
