@@ -1,6 +1,13 @@
 import { gunzipSync } from 'node:zlib'
 import { ModuleFailure, type ProbeHost } from 'tsplay'
-import { joinExpandedWords, joinWords, jsonForYaml, outputText, shellScript } from 'tsplay/kit'
+import {
+  type Completed,
+  joinExpandedWords,
+  joinWords,
+  jsonForYaml,
+  outputText,
+  shellScript,
+} from 'tsplay/kit'
 import { chartOptions, valueOptions } from '../../kubernetes/helm-args.js'
 import { connectHelm, releaseValues, releaseVars } from '../../kubernetes/helm-client.js'
 import { inNamespace, type KubeObject } from '../../kubernetes/manifest.js'
@@ -32,7 +39,7 @@ fi
 if [ -d "$chart" ]; then tar -czhf - --exclude .git -C "$chart" .; else cat -- "$chart"; fi | base64 | tr -d '\\n'
 echo
 eval "set -- $words"
-if [ "$mode" = template ]; then set -- template "$name" "$chart" --values -
+if [ "$mode" = template ]; then set -- template "$name" "$chart" --include-crds --values -
 else set -- upgrade --install "$name" "$chart" --dry-run=server "$@"
 fi
 sed 1q "$private/input" | helm "$@" >"$private/result" || exit ${unrendered}
@@ -74,27 +81,34 @@ function render(host: ProbeHost, args: ChartArgs, timeout: number, mode: 'dry-ru
   )
 }
 
-/** Returns the objects and hooks that Helm would send, or none if the chart does not render. A dry run lacks the chart's own CRDs. */
-export async function renderedObjects(
-  host: ProbeHost,
-  args: ChartArgs,
-  timeout: number,
-): Promise<KubeObject[]> {
-  for (const mode of ['dry-run', 'template'] as const) {
-    const { code, stdout, truncated } = await render(host, args, timeout, mode)
-    if (code !== 0 || truncated) continue
-    const printed = String(gunzipSync(Buffer.from(outputText(stdout).split('\n')[1]!, 'base64')))
-    const manifest = printed.replace(/^.*?\nHOOKS:\n/s, '').replace(/^MANIFEST:$|^NOTES:$.*/gms, '')
-    return manifest.split(/^---$/m).flatMap((document) => {
-      try {
-        return parseManifest(args.name, document).map((object) => inNamespace(object, args.release_namespace))
-      } catch {
-        // A hook may have only a generated name.
-        return []
-      }
-    })
+export interface Rendered {
+  /** The objects, hooks and CRDs that Helm would send. Empty if the chart does not render. */
+  readonly objects: readonly KubeObject[]
+  /** The error of Helm's dry run, which also misses the kinds of the chart's own CRDs. */
+  readonly error: string | undefined
+}
+
+function objectsOf(args: ChartArgs, { code, stdout, truncated }: Completed): KubeObject[] | undefined {
+  if (code !== 0 || truncated) return undefined
+  const printed = String(gunzipSync(Buffer.from(outputText(stdout).split('\n')[1]!, 'base64')))
+  const manifest = printed.replace(/^.*?\nHOOKS:\n/s, '').replace(/^MANIFEST:$|^NOTES:$.*/gms, '')
+  return manifest.split(/^---$/m).flatMap((document) => {
+    try {
+      return parseManifest(args.name, document).map((object) => inNamespace(object, args.release_namespace))
+    } catch {
+      // A hook may have only a generated name.
+      return []
+    }
+  })
+}
+
+/** Renders a chart in a dry run, or without the cluster if that fails. */
+export async function renderChart(host: ProbeHost, args: ChartArgs, timeout: number): Promise<Rendered> {
+  const dryRun = await render(host, args, timeout, 'dry-run')
+  return {
+    objects: objectsOf(args, dryRun) ?? objectsOf(args, await render(host, args, timeout, 'template')) ?? [],
+    error: dryRun.code === 0 ? undefined : helmError(String(dryRun.stderr)),
   }
-  return []
 }
 
 /** Resolves and renders a chart in a dry run of the server's Helm. Returns undefined if there is none. @throws Error */

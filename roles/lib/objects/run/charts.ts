@@ -12,7 +12,7 @@ import { isPending, readReleases } from '../state/releases.js'
 import { interrupted, type Outcome, runController } from './controller.js'
 import { runHelm } from './host-helm.js'
 import { deleteObjects, type Execution, HangingDeletion, isInterrupted, mark, until } from './objects.js'
-import { awaitKinds, awaitWebhooks } from './prerequisites.js'
+import { awaitKinds, awaitOperators } from './prerequisites.js'
 
 async function attempt(execution: Execution, step: ChartStep, adopts = false): Promise<Outcome> {
   if (isInterrupted(execution)) return interrupted
@@ -21,10 +21,10 @@ async function attempt(execution: Execution, step: ChartStep, adopts = false): P
   if (release && isPending(release)) return { state: 'failed', cause: pendingCause(release) }
   try {
     const args = await withPrivateChart(execution.host, step.host.args)
-    const webhookError = await awaitWebhooks(execution, args)
+    const obstacle = await awaitOperators(execution, args)
     if (isInterrupted(execution)) return interrupted
-    // An upgrade may be the repair of that webhook.
-    if (webhookError && !release) return { state: 'failed', cause: webhookError }
+    // An upgrade may be the repair of a webhook.
+    if (obstacle && !(release && isWebhookDown(obstacle))) return { state: 'failed', cause: obstacle }
     await runHelm(execution, { ...args, ...(adopts && { force_conflicts: true }) })
     return { state: 'installed' }
   } catch (error) {

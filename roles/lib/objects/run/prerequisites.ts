@@ -1,9 +1,10 @@
 import { outputText } from 'tsplay/kit'
 import { getKind, getObjects, kubectlFailure, runKubectl } from '../../kubernetes/client.js'
+import type { KubeObject } from '../../kubernetes/manifest.js'
 import { send } from '../../kubernetes/write.js'
 import type { ChartArgs } from '../input/request.js'
 import { isCrd, namespaceReference } from '../kinds.js'
-import { renderedObjects } from '../preview/by-helm.js'
+import { renderChart } from '../preview/by-helm.js'
 import { isWebhookDown, missingKinds } from '../state/dry-run.js'
 import { type Execution, until } from './objects.js'
 
@@ -13,15 +14,28 @@ import { type Execution, until } from './objects.js'
 
 const strategy = { verb: 'apply', serverSide: { force: true } } as const
 
-/** Waits until the webhooks answer a dry run of the chart's objects. Returns the error of one that still does not. */
-export async function awaitWebhooks(execution: Execution, args: ChartArgs): Promise<string | undefined> {
+/** Waits for the webhooks that a chart needs. Returns the error of one that still does not answer, or of a missing kind. */
+export async function awaitOperators(execution: Execution, args: ChartArgs): Promise<string | undefined> {
   const { host, client, request } = execution
   if (!(await getKind(client, ['validatingwebhookconfigurations,mutatingwebhookconfigurations']))?.length)
     return undefined
-  const rendered = (await renderedObjects(host, args, request.timeout)).filter(
+  const { objects, error = '' } = await renderChart(host, args, request.timeout)
+  // The webhook of a missing kind cannot be tried. If the CRD came now, Helm would fail at the webhook.
+  if (missingKinds(error).length > 0 && objects.length > 0 && !objects.some(isCrd)) return error
+  const sent = objects.filter(
     (object) =>
       !isCrd(object) && /install|upgrade/.test(object.metadata.annotations?.['helm.sh/hook'] ?? 'install'),
   )
+  return awaitWebhooks(execution, args, sent)
+}
+
+/** Waits until the webhooks answer a dry run of the objects. Returns the error of one that still does not. */
+async function awaitWebhooks(
+  execution: Execution,
+  args: ChartArgs,
+  rendered: readonly KubeObject[],
+): Promise<string | undefined> {
+  const { host, client, request } = execution
   if (rendered.length === 0) return undefined
   // The API refuses an object of a missing namespace before it calls a webhook.
   const [namespace] = await getObjects(client, [namespaceReference(args.release_namespace)])

@@ -1,3 +1,5 @@
+import { chmodSync } from 'node:fs'
+import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, test } from 'vitest'
 import { charts } from '../../../../real/objects/charts.js'
@@ -6,7 +8,8 @@ import { handOverCases } from '../../../../real/objects/hand-over.js'
 import { loginCases } from '../../../../real/objects/logins.js'
 import { manifests, patiently } from '../../../../real/objects/manifests.js'
 import { crd, custom, map, webhook, workload } from '../../../../real/objects/samples.js'
-import { site, useSite } from './site.js'
+import { kubernetesTools } from '../../../../support/api-server.js'
+import { applyPlaybook, server, site, useSite } from './site.js'
 
 useSite()
 
@@ -17,6 +20,21 @@ async function after(object: string, action: () => Promise<unknown>): Promise<vo
   await expect.poll(() => site.uids(object), patiently).toHaveLength(1)
   await sleep(6000)
   await action()
+}
+
+/** Plays an operator that registers its CRD at the worst time: after the dry runs of a chart, and before Helm. */
+function registerBeforeHelm(chart: string, definition: object): void {
+  const kubectl = `${kubernetesTools}/server/bin/kubectl --kubeconfig ${server.env.KUBECONFIG}`
+  const file = site.write('late/crd.json', JSON.stringify(definition))
+  const wrapper = `#!/bin/sh
+case " $* " in
+  *--dry-run*) ;;
+  *' upgrade '*'${chart} '*) ${kubectl} apply -f ${file} >&2 && ${kubectl} wait --for condition=Established -f ${file} >&2 ;;
+esac
+exec ${kubernetesTools}/helm4/bin/helm "$@"
+`
+  chmodSync(site.write('late/bin/helm', wrapper), 0o755)
+  site.write('apply.yaml', applyPlaybook(join(site.place.dir, 'late')))
 }
 
 test('a chart waits for a CRD and a webhook of its operator, and Helm runs once', async () => {
@@ -30,6 +48,7 @@ test('a chart waits for a CRD and a webhook of its operator, and Helm runs once'
     site.chart('starting', [{ ...head, webhooks: [{ ...check, rules }] }]),
     site.chart('pools', [custom('Pool', 'a'), postInstall]),
   )
+  registerBeforeHelm('pools', crd('Pool'))
   await Promise.all([
     site.apply({ ...vars, cluster_addons_wait_timeout: 120 }),
     after('validatingwebhookconfiguration/starting', () => site.create(crd('Pool'))),

@@ -35,7 +35,7 @@ export function applyPlaybook(helm: string): string {
     k3s_addons_speaker: 'local',
     k3s_addons_helm: {
       kubeconfig: server.env.KUBECONFIG,
-      binary_path: join(kubernetesTools, helm, 'bin/helm'),
+      binary_path: resolve(kubernetesTools, helm, 'bin/helm'),
     },
   }
   site.write(
