@@ -9,7 +9,7 @@ import { type Operation, operationNames, withNeeded } from './life/operations.js
 import { Site } from './life/site.js'
 import { isAnsible, type Sample } from './life/tools.js'
 import { table } from './page.js'
-import { benchPackages } from './test-bed.js'
+import { benchPackages, onInterrupt } from './test-bed.js'
 
 const usage = `Usage: npm run bench:cluster -- [--k3s FOLDER] [--operations A,B] [--rounds N] [--servers N] CHECKOUT...
 
@@ -80,8 +80,7 @@ function tableOf(title: string, field: keyof Sample): string {
 
 // Further packages need another image, which takes minutes to build.
 if (checkouts.some(isAnsible)) process.env.TSPLAY_LAB_PACKAGES ??= benchPackages
-for (const signal of ['SIGINT', 'SIGTERM'])
-  process.once(signal, () => labDown(dir).finally(() => process.exit(130)))
+onInterrupt(() => labDown(dir))
 try {
   for (let round = 1; round <= Number(values.rounds); round++)
     for (const checkout of checkouts) await runLife(checkout, round).finally(() => labDown(dir))

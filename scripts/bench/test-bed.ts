@@ -26,6 +26,12 @@ export interface TestBed {
   accessAs(name: string): Access
 }
 
+/** Cleans up before an interrupted benchmark exits. */
+export function onInterrupt(cleanUp: () => Promise<unknown>): void {
+  for (const signal of ['SIGINT', 'SIGTERM'])
+    process.once(signal, () => cleanUp().finally(() => process.exit(130)))
+}
+
 /**
  * Starts the lab if needed and calls `work`. Takes the lab down afterwards, unless it was already running.
  * The lab directory is `.lab/bench`, unless TSPLAY_LAB_DIR is set.
@@ -35,12 +41,16 @@ export async function withTestBed<T>(work: (bed: TestBed) => Promise<T>): Promis
   process.env.TSPLAY_LAB_PACKAGES ??= benchPackages
   const wasUp = readState(labDir()) !== undefined
   const folder = mkdtempSync(join(tmpdir(), 'tsb-'))
+  const cleanUp = async (): Promise<void> => {
+    rmSync(folder, { recursive: true, force: true })
+    if (!wasUp) await labDown()
+  }
+  onInterrupt(cleanUp)
   try {
     const lab = await labUp({ nodes: 10, servers: 3 }, (line) => console.error(`lab: ${line}`))
     return await work(createTestBed(lab, folder))
   } finally {
-    rmSync(folder, { recursive: true, force: true })
-    if (!wasUp) await labDown()
+    await cleanUp()
   }
 }
 
