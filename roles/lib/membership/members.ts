@@ -108,7 +108,7 @@ export function requestProblem(request: MembershipRequest): Refused | undefined 
 
 /** Decides who joins and who leaves, for every command. The request must have passed `requestProblem`. */
 export function chooseMembers(request: MembershipRequest, found: Found): Choice | Refused {
-  const { removes, sizes, pool, replicas } = request
+  const { removes, sizes } = request
   const { nodes, hosts, answering, spares, untouched } = found
   const groups = doubtfulFirst(request.groups, nodes, hosts)
   const losses = lossCounter(found.volumes, nodes)
@@ -125,14 +125,7 @@ export function chooseMembers(request: MembershipRequest, found: Found): Choice 
   if (removes === 'named') return withRecord(named(request, found, spare), spares, recorded)
   if (answering.length === 0) return { problem: silentServers(request.servers, found.errors) }
   if (removes === 'old') return withRecord(replaced(request, found), spares, recorded)
-  const isResized = replicas !== null && !sizes.some(([name]) => name === pool)
-  if (isResized && 'unknown' in spares) return { problem: spares.unknown }
-  const others = isResized ? recorded.filter((host) => !groups[pool!]!.includes(host)) : recorded
-  const choice = resized({ ...request, groups }, found, { unwanted, spares: others, losses })
-  if ('problem' in choice) return choice
-  const { leave = [], idle = [] } = choice.members
-  const warnings = [...(choice.warnings ?? []), ...heldBackWarnings(spares, others)]
-  return withRecord({ ...choice, warnings }, spares, isResized ? [...others, ...leave, ...idle] : others)
+  return scaled({ ...request, groups }, found, { unwanted, spares: recorded, losses })
 }
 
 /** Adds the record that lists these hosts, except those that join. */
@@ -186,11 +179,33 @@ function withoutDeparted(request: MembershipRequest, found: Found, surplus: Host
   }
 }
 
+interface Surplus {
+  /** The hosts beyond the declared sizes. */
+  readonly unwanted: Hosts
+  /** The hosts that the record keeps out. */
+  readonly spares: Hosts
+  readonly losses: Losses
+}
+
+/** `--replicas` chooses the spares of its pool again, unless the pool has a declared size. Other spares stay. */
+function scaled(request: MembershipRequest, found: Found, surplus: Surplus): Choice | Refused {
+  const { groups, pool, replicas, sizes } = request
+  const record = found.spares
+  const isResized = replicas !== null && !sizes.some(([name]) => name === pool)
+  if (isResized && 'unknown' in record) return { problem: record.unknown }
+  const spares = isResized ? surplus.spares.filter((host) => !groups[pool!]!.includes(host)) : surplus.spares
+  const choice = resized(request, found, { ...surplus, spares })
+  if ('problem' in choice) return choice
+  const { leave = [], idle = [] } = choice.members
+  const warnings = [...(choice.warnings ?? []), ...heldBackWarnings(record, spares)]
+  return withRecord({ ...choice, warnings }, record, isResized ? [...spares, ...leave, ...idle] : spares)
+}
+
 /** Existing nodes stay, and the last hosts without volumes leave first: see `surplusHosts`. */
 function resized(
   request: MembershipRequest,
   found: Found,
-  { unwanted, spares, losses }: { readonly unwanted: Hosts; readonly spares: Hosts; readonly losses: Losses },
+  { unwanted, spares, losses }: Surplus,
 ): Choice | Refused {
   const { groups, pool, servers, agents, limit, replicas } = request
   const plan = planScale({
