@@ -89,7 +89,7 @@ function runProgram(program: Program, args: readonly string[]): Json | undefined
   })
   const code = (error as NodeJS.ErrnoException | undefined)?.code
   if (code === 'ETIMEDOUT') return fail(program, `${commandLine} did not answer within ${timeoutMs / 1000} s`)
-  if (code === 'ENOBUFS') return fail(program, `${commandLine} printed more than 50 MB`)
+  if (code === 'ENOBUFS') return fail(program, `${commandLine} printed more than 50 MiB`)
   if (error) return fail(program, `${commandLine} cannot be run: ${error.message}`)
   if (status !== 0)
     return fail(

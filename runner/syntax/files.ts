@@ -12,7 +12,7 @@ import {
 import { InputError } from '../errors.js'
 import type { Decryption, SourceFile } from '../source.js'
 
-/** The size limit for text files (50 MB). Handwritten files are far smaller. */
+/** The size limit for text files (50 MiB). Handwritten files are far smaller. */
 const maxBytes = 50 * 1024 * 1024
 
 export interface DirectoryEntry {
@@ -24,7 +24,7 @@ export interface DirectoryEntry {
 export interface Files {
   /**
    * Returns a file's text without its byte order mark, or undefined if the file does not exist.
-   * @throws InputError if the file is unreadable, not UTF-8, or larger than 50 MB
+   * @throws InputError if the file is unreadable, not UTF-8, or larger than 50 MiB
    */
   read(path: string): SourceFile | undefined
   /** Lists a directory, sorted by name. Returns undefined if it does not exist. */
@@ -86,7 +86,7 @@ function readText(path: string, info: Stats | undefined): SourceFile | undefined
   return bytes && { path, text: withoutByteOrderMark(decodeUtf8(path, bytes)) }
 }
 
-/** Reads a file or pipe. Returns undefined if it does not exist. @throws InputError if it is unreadable or over 50 MB */
+/** Reads a file or pipe. Returns undefined if it does not exist. @throws InputError if it is unreadable or over 50 MiB */
 export function readBytes(path: string, info = stat(path)): Buffer | undefined {
   if (!info) return undefined
   if (info.isDirectory()) throw unreadableError(path, 'it is a directory')
@@ -94,7 +94,7 @@ export function readBytes(path: string, info = stat(path)): Buffer | undefined {
   return orAbsent(path, () => (info.isFile() ? readFileSync(path) : readStream(path)))
 }
 
-const tooLarge = 'it is larger than 50 MB'
+const tooLarge = 'it is larger than 50 MiB'
 
 /** Reads a pipe or device, enforcing the limit while reading because it has no size to check in advance. */
 function readStream(path: string): Buffer {

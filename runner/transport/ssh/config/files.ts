@@ -38,7 +38,7 @@ const maxBytes = 50 * 1024 * 1024
 
 function read(file: string): string {
   try {
-    if (statSync(file).size > maxBytes) throw new ConnectError('config', `${file} is larger than 50 MB`)
+    if (statSync(file).size > maxBytes) throw new ConnectError('config', `${file} is larger than 50 MiB`)
     return readFileSync(file, 'utf8')
   } catch (error) {
     if (error instanceof ConnectError) throw error

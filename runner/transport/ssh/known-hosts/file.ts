@@ -129,7 +129,7 @@ async function readKnownHosts(file: string): Promise<KnownHost[]> {
     if ((await stat(file)).size > maxBytes)
       throw new ConnectError(
         'host-key-unknown',
-        `${file} is larger than 50 MB, so no host key can be verified`,
+        `${file} is larger than 50 MiB, so no host key can be verified`,
       )
     return parseKnownHosts(await readFile(file, 'utf8'), file)
   } catch (error) {

@@ -141,7 +141,7 @@ it.each([
   ["lookup('env', 'A', defualt='x', errors='ignore')", 'defualt'],
   ["lookup('password', '/dev/null lenght=3')", 'lenght'],
   ["lookup('first_found', {'files': 'a', 'path': 'b'})", 'option path'],
-  ["lookup('file', '/dev/zero')", '50 MB'],
+  ["lookup('file', '/dev/zero')", '50 MiB'],
 ])('rejects %s and names the cause', (text, name) => {
   expect(() => render.texts(`{{ ${text} }}`)).toThrow(name)
 })
