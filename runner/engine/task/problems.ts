@@ -66,11 +66,6 @@ export function problemFields(
   const ofMessage = (...remedies: (string | Remedy)[]): ShownProblem[] => [
     shownProblem({ ...refusal(message, ...remedies), code }),
   ]
-  // The gathering of facts belongs to its play.
-  const isShipped = task.isShipped ?? batch.play.isShipped
-  const isRefusal = task.action.kind === 'control'
-  if (!given && !((code !== undefined || failedIn === 'connection' || isRefusal) && isShipped)) return {}
-  if (connectError === 'host-key-unknown') return { problems: ofMessage(acceptKeys) }
   const ways = isNoAnswer(connectError) && scopeOf(undefined).lookup(playbookVariables.noAnswer)?.value
   if (Array.isArray(ways))
     return {
@@ -78,6 +73,11 @@ export function problemFields(
       // The user needs the command for a retry, unless a remedy has it.
       ...(ways.length > 0 && !ways.some((way: Remedy) => way.repeat) && { isTransient: true }),
     }
+  // The gathering of facts belongs to its play.
+  const isShipped = task.isShipped ?? batch.play.isShipped
+  const isRefusal = task.action.kind === 'control'
+  if (!given && !((code !== undefined || failedIn === 'connection' || isRefusal) && isShipped)) return {}
+  if (connectError === 'host-key-unknown') return { problems: ofMessage(acceptKeys) }
   const problems = given ?? ofMessage()
   const last = problems.at(-1)
   const isTransient = connectError ? transientCodes.includes(connectError) : !given && !isRefusal && !!code

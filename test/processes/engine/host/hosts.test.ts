@@ -143,6 +143,12 @@ describe('an unreachable host', () => {
     })
   })
 
+  it('has the remedies of tsplay_no_answer, also in a playbook of the user', async () => {
+    const playbook = '- { hosts: h2, vars: { tsplay_no_answer: [Plug it in] } }\n'
+    const ran = await play(playbook, { files, args: ['--output', 'jsonl'] })
+    expect(ran.stdout).toMatch(/"code":"connect-refused".*"remedies":\[.*{"text":"Plug it in"}\]/)
+  })
+
   it('is counted against the host that delegated to it', async () => {
     const ran = await play(
       `- hosts: h1
