@@ -11,7 +11,6 @@
   changed_when: k3s_password_secret.stdout !== ''
   when: k3s_is_node && !ansible_check_mode
 
-# k3s rejects a kubelet certificate whose node does not exist. Without the certificate, the host can join with the token.
 - name: Check whether the node exists in the restored cluster
   command:
     argv: [<%= k3s_binary_path %>, kubectl, get, node, <%= k3s_node_name %>, --ignore-not-found, -o, name]
@@ -21,7 +20,6 @@
   register: k3s_restored_node
   when: k3s_is_node && !ansible_check_mode
 
-- name: Delete the certificate of a node that joined after the backup
-  file: { path: '<%= k3s_data_dir %>/agent/client-kubelet.<%= item %>', state: absent }
-  loop: [crt, key]
+- name: Let a node that joined after the backup register again
+  include_role: { name: k3s_service, tasks_from: drop-certificate }
   when: "!ansible_check_mode && k3s_restored_node.stdout === ''"

@@ -23,6 +23,10 @@
   include_tasks: rejoin.yaml
   when: k3s_found.rejoins && !ansible_check_mode
 
+- name: Let the agent register again with its token
+  include_tasks: drop-certificate.yaml
+  when: k3s_found.unregistered && facts.k3s.role === 'agent' && !ansible_check_mode
+
 - name: Switch to the wanted binary
   include_tasks: switch.yaml
   when: k3s_due.start !== null

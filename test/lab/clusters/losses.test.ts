@@ -4,6 +4,7 @@ import { testLosses } from './losses.js'
 // The slow tests have the whole table.
 const names = [
   'agent-reinstalled',
+  'agent-returned',
   'first-reinstalled',
   'first-replaced',
   'two-reinstalled',

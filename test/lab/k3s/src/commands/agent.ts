@@ -21,7 +21,7 @@ async function connectUntilDone(
 ): Promise<Client> {
   for (;;) {
     try {
-      return withNodeIdentity(base, await connect(base, token, 'node'), agentDir)
+      return withNodeIdentity(base, await connect(base, token, 'node'), agentDir, token)
     } catch (error) {
       log('error', `Failed to validate connection to cluster at ${url}: ${reason(error)}`)
       rotate()

@@ -57,20 +57,25 @@ export async function connect(
   return { client: createClient(base, { ca, authorization: authorization(parsed, user) }), ca }
 }
 
-/** Returns a client that presents the certificate of the kubelet, if there is one. If that is refused, it uses the token, as k3s does. */
+/** Returns a client that presents the certificate of the kubelet, if there is one. If that is refused, it uses a password, but no join token, as k3s does. */
 export function withNodeIdentity(
   base: string,
   { client, ca }: { client: Client; ca: string },
   agentDir: string,
+  token: string,
 ): Client {
-  const [cert, key] = ['crt', 'key'].map((suffix) => readText(`${agentDir}/client-kubelet.${suffix}`))
+  const read = () => ['crt', 'key'].map((suffix) => readText(`${agentDir}/client-kubelet.${suffix}`))
+  const [cert, key] = read()
   if (!cert || !key) return client
   const asNode = createClient(base, { ca, cert, key })
   return {
     ...client,
     call: <T>(...request: Parameters<Client['call']>) =>
       asNode.call<T>(...request).catch((error: unknown) => {
-        if (error instanceof HttpError && [401, 403].includes(error.status)) return client.call<T>(...request)
+        const isRefused = error instanceof HttpError && [401, 403].includes(error.status)
+        // k3s reads the files again for each attempt.
+        if (isRefused && !(parseToken(token).bootstrap && read().every(Boolean)))
+          return client.call<T>(...request)
         throw error
       }),
   }
