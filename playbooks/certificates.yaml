@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - description: Shows when the certificates expire, and replaces them.
-  tsplay_version: 0.9.0-dev
+  tsplay_version: 0.9.0
   listed: { Certificates and secrets: 40 }
   examples:
     - tsplay certificates --min-days 30

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Gives the servers the address api_vip, before any node needs it.
-  tsplay_version: 0.9.0-dev
+  tsplay_version: 0.9.0
 
 - name: Set up the virtual API address
   hosts: <%= kube_balancers %>

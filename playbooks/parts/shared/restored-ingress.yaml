@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Keeps the ingress restricted after a restore.
-  tsplay_version: 0.9.0-dev
+  tsplay_version: 0.9.0
 
 - name: Restrict the restored ingress
   hosts: <%= kubeRestrictedHosts(groups.all, hostvars) %>

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Completes the plan, and shows what still differs from the inventory.
-  tsplay_version: 0.9.0-dev
+  tsplay_version: 0.9.0
 
 - name: Show the result
   hosts: "<%= kube_operation.removes === 'departed' ? kube_hosts : [] %>"

@@ -1,3 +1,3 @@
-tsplay_version: 0.9.0-dev
+tsplay_version: 0.9.0
 dependencies:
   - k3s_cluster

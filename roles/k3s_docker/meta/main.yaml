@@ -1,1 +1,1 @@
-tsplay_version: 0.9.0-dev
+tsplay_version: 0.9.0

@@ -1,2 +1,2 @@
-tsplay_version: 0.9.0-dev
+tsplay_version: 0.9.0
 checks: [kubeSafetyFindings]
