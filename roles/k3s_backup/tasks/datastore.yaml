@@ -23,4 +23,4 @@
       timeout: <%= k3s_snapshot_timeout %>
   always:
     - name: Start k3s
-      service: { name: <%= k3s_unit %>, state: started, timeout: <%= vars.k3s_start_timeout ?? 300 * cluster_timeout_factor %> }
+      service: { name: <%= k3s_unit %>, state: started, timeout: <%= vars.k3s_start_timeout ?? 600 * cluster_timeout_factor %> }

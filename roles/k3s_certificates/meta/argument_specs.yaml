@@ -9,4 +9,4 @@ argument_specs:
       force: { type: bool, default: false, context: { distribution: any }, description: Install CAs that are not signed by the current root CA. }
       confirm: { type: raw, context: { types: [str], distribution: any }, description: 'The name of the cluster: required if new CAs disconnect all nodes at once.' }
       k3s_stop_timeout: { type: int, default: 120, description: 'Time limit for stopping the service, in seconds. systemd kills a hung k3s after 90.' }
-      k3s_start_timeout: { type: int, default: 300, description: 'Time limit for starting the service, in seconds.' }
+      k3s_start_timeout: { type: int, default: 600, description: 'Time limit for starting the service, in seconds.' }

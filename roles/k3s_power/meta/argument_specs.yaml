@@ -7,7 +7,7 @@ argument_specs:
       drain: { type: bool, default: false, description: 'With rebooted: drain the node first. Otherwise it is only cordoned.' }
       min_uptime: { type: int, default: 0, description: 'With rebooted: skip hosts that have been up for fewer seconds.' }
       k3s_stop_timeout: { type: int, default: 120, description: 'Time limit for stopping the service, in seconds. systemd kills a hung k3s after 90.' }
-      k3s_start_timeout: { type: int, default: 300, description: 'Time limit for starting the service, in seconds.' }
+      k3s_start_timeout: { type: int, default: 600, description: 'Time limit for starting the service, in seconds.' }
       k3s_ready_timeout: { type: int, default: 300, description: 'Time limit until the node is Ready, in seconds.' }
       cluster_drain_timeout: { type: int, description: 'Time limit for draining a node, in seconds. Default: the timeout of cluster_drain, or 300.' }
       cluster_reboot_timeout: { type: int, default: 600, description: 'Time limit until the host is available again, in seconds.' }

@@ -12,4 +12,4 @@ argument_specs:
       other_cluster: { type: bool, default: false, context: { distribution: any }, description: 'Allow a backup of another cluster.' }
       delete_stale: { type: bool, default: false, description: 'Delete the nodes of hosts that are lost or not in the inventory. By default, they are only listed.' }
       k3s_reset_timeout: { type: int, default: 600, description: 'Time limit for restoring the data, in seconds.' }
-      k3s_start_timeout: { type: int, default: 300, description: 'Time limit for starting the service, in seconds.' }
+      k3s_start_timeout: { type: int, default: 600, description: 'Time limit for starting the service, in seconds.' }

@@ -1,4 +1,5 @@
-k3s_start_timeout: <%= 300 * cluster_timeout_factor %>
+# If its network policy controller starts late, an agent waits for the next status report of its kubelet. That can take 450 s.
+k3s_start_timeout: <%= 600 * cluster_timeout_factor %>
 k3s_ready_timeout: <%= 300 * cluster_timeout_factor %>
 k3s_endpoint_timeout: <%= 30 * cluster_timeout_factor %>
 

@@ -6,7 +6,7 @@ import { logFunctions, logValues, readLog, unit } from 'tsplay/roles/lib/k3s/ser
 const args = z.strictObject({
   unit,
   restart: bool.default(false).describe('Restart the service if it is running.'),
-  timeout: seconds.default(300).describe('Time limit of the start, in seconds.'),
+  timeout: seconds.default(600).describe('Time limit of the start, in seconds.'),
 })
 
 type Args = z.output<typeof args>
