@@ -17,7 +17,7 @@
     - name: List the pods
       inspect:
         script: '"$@" || echo {}'
-        argv: "<%= [...hostvars[kube_api_host].kube_kubectl_argv, 'get', 'nodes,pods,leases', '--all-namespaces', '-o', 'json', `--request-timeout=${10 * cluster_timeout_factor}s`] %>"
+        argv: "<%= [...hostvars[kube_api_host].kube_kubectl_argv, 'get', 'nodes,pods', '--all-namespaces', '-o', 'json', `--request-timeout=${10 * cluster_timeout_factor}s`] %>"
       delegate_to: <%= kube_api_host %>
       run_once: true
       register: kube_workloads
@@ -29,9 +29,7 @@
     - name: Show the workloads that are not back
       set_summary:
         title: Not running yet
-        lines: "<%= [...kube_missing_pods, ...kube_lost_claims, `To check again, run ${tsplayCommand('status')}`] %>"
-      vars:
-        kube_missing_pods: <%= kubeMissingPods(kube_workloads.stdout, ansible_play_hosts, hostvars) %>
-        kube_lost_claims: <%= kubeLostClaims(ansible_play_hosts, hostvars, kubeAwaitedClaims(kube_workloads.stdout), vars.kube_awaited_volumes) %>
+        lines: "<%= [...kubeMissingPods(kube_workloads.stdout), ...kube_lost_claims, `To check again, run ${tsplayCommand('status')}`] %>"
+      vars: { kube_lost_claims: "<%= kubeLostClaims(ansible_play_hosts, hostvars, kubeAwaitedClaims(kube_workloads.stdout), vars.kube_awaited_volumes) %>" }
       run_once: true
-      when: kube_missing_pods.length > 0
+      when: kubeMissingPods(kube_workloads.stdout).length > 0

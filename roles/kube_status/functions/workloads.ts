@@ -3,13 +3,7 @@ import type { Results as VolumeResults } from 'tsplay/roles/kube_cluster/interfa
 import type { Variables } from 'tsplay/roles/kube_common/interface.js'
 import type { Results } from 'tsplay/roles/kube_plan/interface.js'
 import type { Hosts, HostVars, Text } from 'tsplay/roles/lib/cluster/types.js'
-import {
-  type ClusterItem,
-  itemsOf,
-  podsNotRunning,
-  podText,
-  silentNodes,
-} from 'tsplay/roles/lib/status/items.js'
+import { type ClusterItem, itemsOf, podsNotRunning, podText } from 'tsplay/roles/lib/status/items.js'
 import type { Volume } from 'tsplay/roles/lib/volumes/volumes.js'
 
 /** A claim, and a Pending pod that uses it. */
@@ -81,21 +75,11 @@ export const kubeLostClaims = pure(
 
 const maxPods = 10
 
-/** Returns the lines about the pods that do not run after a repair. A node without one of `hosts` may be dead, although it is Ready. */
-export const kubeMissingPods = pure(
-  (said: Text, hosts: Hosts, hostvars: HostVars<Pick<Variables, 'kube_node_name'>>): string[] => {
-    const items = itemsOf(said) ?? []
-    const reached = new Set(hosts.map((host) => hostvars[host]!.kube_node_name))
-    const suspects = items.flatMap(({ kind, metadata: { name } }) =>
-      kind === 'Node' && !reached.has(name) ? name : [],
-    )
-    const pods = podsNotRunning(items, silentNodes(items, suspects)).map(podText)
-    return [
-      ...pods.slice(0, maxPods),
-      ...(pods.length > maxPods ? [`and ${pods.length - maxPods} more`] : []),
-    ]
-  },
-)
+/** Returns the lines about the pods that do not run after a repair. */
+export const kubeMissingPods = pure((said: Text): string[] => {
+  const pods = podsNotRunning(itemsOf(said) ?? []).map(podText)
+  return [...pods.slice(0, maxPods), ...(pods.length > maxPods ? [`and ${pods.length - maxPods} more`] : [])]
+})
 
 /** Returns the hosts that remain after a restore, or after a dead or reinstalled node was removed. Other runs get none. */
 export const kubeRepairedCluster = pure(

@@ -3,7 +3,6 @@ import {
   kubeAwaitedClaims,
   kubeAwaitedDirectories,
   kubeLostClaims,
-  kubeMissingPods,
 } from '../../../../roles/kube_status/functions/workloads.js'
 import { jobFrom } from '../../../../roles/lib/objects/state/jobs.js'
 import { settingLines } from '../../../../roles/lib/plan/own-settings.js'
@@ -28,22 +27,6 @@ it.each([
 ])('judges a pod %s, whatever its containers last reported', (_, item, states) => {
   const items = [node('up', 'True'), node('silent', 'Unknown'), item]
   expect(podsNotRunning(items).map(({ state }) => state)).toEqual(states)
-})
-
-it('lists the pods of a Ready node after a repair if it has neither a host nor a fresh lease', () => {
-  const lease = (name: string, seconds: number) => ({
-    kind: 'Lease',
-    metadata: { name, namespace: 'kube-node-lease' },
-    spec: { renewTime: new Date(seconds * 1000).toISOString() },
-  })
-  const missing = (renewed: number, hosts: string[]) => {
-    const items = [node('s1', 'True'), node('a1', 'True'), pod('a1'), lease('s1', 100), lease('a1', renewed)]
-    const hostvars = { server: { kube_node_name: 's1' }, agent: { kube_node_name: 'a1' } }
-    return kubeMissingPods(JSON.stringify({ items }), hosts, hostvars)
-  }
-  expect(missing(60, ['server'])).toEqual(['pod shop/web: no report on a1'])
-  expect(missing(95, ['server'])).toEqual([])
-  expect(missing(60, ['server', 'agent'])).toEqual([])
 })
 
 describe('the volume of a Pending pod', () => {
