@@ -57,7 +57,10 @@ export async function connect(
   return { client: createClient(base, { ca, authorization: authorization(parsed, user) }), ca }
 }
 
-/** Returns a client that presents the certificate of the kubelet, if there is one. If that is refused, it uses a password, but no join token, as k3s does. */
+/**
+ * Returns a client that presents the certificate of the kubelet, if there is one. As in k3s, it also sends the token, which counts
+ * if the certificate is from another CA. If the server rejects a valid certificate, only a password works, and no join token.
+ */
 export function withNodeIdentity(
   base: string,
   { client, ca }: { client: Client; ca: string },
@@ -67,15 +70,15 @@ export function withNodeIdentity(
   const read = () => ['crt', 'key'].map((suffix) => readText(`${agentDir}/client-kubelet.${suffix}`))
   const [cert, key] = read()
   if (!cert || !key) return client
-  const asNode = createClient(base, { ca, cert, key })
+  const parsed = parseToken(token)
+  const asNode = createClient(base, { ca, cert, key, authorization: authorization(parsed, 'node') })
   return {
     ...client,
     call: <T>(...request: Parameters<Client['call']>) =>
       asNode.call<T>(...request).catch((error: unknown) => {
         const isRefused = error instanceof HttpError && [401, 403].includes(error.status)
         // k3s reads the files again for each attempt.
-        if (isRefused && !(parseToken(token).bootstrap && read().every(Boolean)))
-          return client.call<T>(...request)
+        if (isRefused && !(parsed.bootstrap && read().every(Boolean))) return client.call<T>(...request)
         throw error
       }),
   }
