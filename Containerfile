@@ -1,6 +1,6 @@
 # The image for `tsplay --on kubernetes`. The context is the installed package, or a checkout after `npm run build`:
 #   docker build -f Containerfile -t REGISTRY/tsplay:VERSION .
-FROM docker.io/library/node:22-bookworm-slim
+FROM docker.io/library/node:26-trixie-slim
 WORKDIR /usr/local/lib/node_modules/tsplay
 COPY package.json package.json
 RUN npm install --omit=dev --ignore-scripts --no-audit --no-fund && npm cache clean --force

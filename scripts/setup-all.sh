@@ -1,5 +1,5 @@
 #!/bin/sh
-# Installs all that the tests of CI need, so that none is skipped, and runs the build. Needs root, micromamba and Python 3.11.
+# Installs all that the tests of CI need, so that none is skipped, and runs the build. Needs root, micromamba and the Python of .python-version.
 set -u
 cd "$(dirname "$0")/.." || exit
 status=0

@@ -6,8 +6,8 @@ cd "$(dirname "$0")/.."
 
 if cmp -s scripts/setup-ansible.sh .lab-ansible/installed; then exit 0; fi
 rm -rf .lab-ansible
-if ! python3 -c 'import sys; sys.exit(sys.version_info < (3, 11))' || ! python3 -m venv .lab-ansible; then
-  echo 'missing: Python 3.11 or newer with venv (Debian: python3-venv), which runs ansible-core' >&2
+if ! python3 -c 'import sys; sys.exit(sys.version_info[:2] != (3, 14))' || ! python3 -m venv .lab-ansible; then
+  echo 'missing: python3 must be Python 3.14 with venv, for ansible-core 2.19. pyenv and uv read that from .python-version' >&2
   exit 1
 fi
 

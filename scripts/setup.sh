@@ -4,8 +4,8 @@ set -eu
 cd "$(dirname "$0")/.."
 
 major=$(node --version 2>/dev/null | sed 's/^v\([0-9]*\).*/\1/')
-if [ "${major:-0}" -lt 20 ]; then
-  echo "missing: Node.js 20 or newer (found: $(node --version 2>/dev/null || echo none))" >&2
+if [ "${major:-0}" -lt 26 ]; then
+  echo "missing: Node.js 26 or newer (found: $(node --version 2>/dev/null || echo none))" >&2
   exit 1
 fi
 

@@ -50,32 +50,15 @@ jobs:
       - name: Run the scenario k3s-defaults
         run: sudo env "PATH=$PATH" CI=true TSPLAY_BUILT=1 npm run test:real -- --k3s "$TSPLAY_REAL_K3S" k3s-defaults
 
-  oldest:
-    name: Build with the oldest supported Node.js
-    runs-on: ubuntu-24.04
-    timeout-minutes: 10
-    steps:
-      - uses: actions/checkout@v4
-        with:
-          persist-credentials: false
-      - uses: actions/setup-node@v4
-        with:
-          node-version: 20.19.0
-      - run: npm ci --ignore-scripts && npm run archive
-
-  node:
-    name: Node.js ${{ matrix.node }}, without root
+  user:
+    name: Tests and archive without root
     runs-on: ubuntu-24.04
     timeout-minutes: 30
-    strategy:
-      fail-fast: false
-      matrix:
-        node: [22, 24]
     steps:
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
       - uses: actions/setup-node@v4
         with:
-          node-version: ${{ matrix.node }}
-      - run: npm test
+          node-version: 26
+      - run: npm test && npm run archive

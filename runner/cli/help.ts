@@ -1,6 +1,5 @@
 import { type OptionRow, optionGroups, optionTable } from '../app/options/option-table.js'
 import { exitMeanings } from '../exit-codes.js'
-import { groupBy } from '../report/group-by.js'
 import { commandOptions } from './command-options.js'
 import { type CommandName, commandTable } from './command-table.js'
 import { defaultInventory } from './default-inventory.js'
@@ -42,7 +41,7 @@ export function helpPage(): string {
     ...listed,
   ]
   const width = Math.max(...rows.map(({ name }) => name.length))
-  const groups = [...groupBy(rows, ({ under }) => under)].map(
+  const groups = [...Map.groupBy(rows, ({ under }) => under)].map(
     ([title, group]) =>
       `${title}:\n${definitionLines(group.map(({ name, summary }) => [name.padEnd(width), summary]))}`,
   )

@@ -42,7 +42,7 @@ async function digestFile(path: string): Promise<Digest> {
   try {
     const hash = createHash('sha256')
     const buffer = Buffer.allocUnsafe(chunkBytes)
-    for (let size = 0; ; ) {
+    for (let size = 0; ;) {
       const { bytesRead } = await file.read(buffer, 0, buffer.length, null)
       if (bytesRead === 0) return { size, sha256: hash.digest('hex') }
       hash.update(buffer.subarray(0, bytesRead))

@@ -56,7 +56,7 @@ function bundle(found: readonly CodeFile[], alias: Record<string, string>, files
       write: false,
       format: 'cjs',
       platform: 'node',
-      target: 'node20',
+      target: 'node26',
       alias,
       external: ['tsplay'],
       logLevel: 'silent',

@@ -2,7 +2,6 @@
 import type { HostTaskResult, ItemResult, Row, ShownProblem } from '../events.js'
 import { hostList } from '../host-ranges.js'
 import { isFailure, messageLines } from './format.js'
-import { groupBy } from './group-by.js'
 import { indented, problemRows } from './rows.js'
 
 /** Whether problems explain each failed item of a result. */
@@ -24,7 +23,7 @@ function byHosts<T>(
         return (valuesOf(item) ?? []).map((value) => ({ value, hosts }))
       }),
     )
-  return [...groupBy(all, ({ value }) => JSON.stringify(value)).values()].map((same) => [
+  return [...Map.groupBy(all, ({ value }) => JSON.stringify(value)).values()].map((same) => [
     same[0]!.value,
     [...new Set(same.flatMap(({ hosts }) => hosts))],
   ])
@@ -39,7 +38,7 @@ const maxCauses = 5
 /** Lists the causes that have the same remedies above one copy of these. Each place has one frame. */
 function groupedRows(level: string, problems: readonly [ShownProblem, string[]][]): Row[] {
   const framed = new Set<string | undefined>()
-  return [...groupBy(problems, ([{ remedies }]) => JSON.stringify(remedies)).values()].flatMap((same) => {
+  return [...Map.groupBy(problems, ([{ remedies }]) => JSON.stringify(remedies)).values()].flatMap((same) => {
     const [{ remedies }] = same[0]!
     const others =
       remedies.length > 0 && same.every(([, hosts]) => hosts.length > 0) ? same.slice(maxCauses) : []

@@ -1,7 +1,6 @@
 import type { HostTaskResult, Reporter, RunEvent, TaskInfo } from '../events.js'
 import { asWords, hostCount, hostList } from '../host-ranges.js'
 import { createPaint, oneLine, sanitize, seconds, taskTitle } from './format.js'
-import { groupBy } from './group-by.js'
 import { closingLine, customLines, nextLine, recapLines, summaryLines } from './recap.js'
 import { resultLines } from './results.js'
 
@@ -83,7 +82,7 @@ export function createPlainReporter(options: PlainOptions): Reporter {
 }
 
 function counts(results: readonly HostTaskResult[]): string {
-  const groups = groupBy(results, ({ status }) => status)
+  const groups = Map.groupBy(results, ({ status }) => status)
   const longest = Math.max(...results.map((result) => result.durationMs))
   const parts = [...groups].map(([status, group]) => `${status}=${group.length}`)
   return `${parts.join(' ')}${longest >= 1000 ? `  ${seconds(longest)}` : ''}`

@@ -11,7 +11,6 @@ import {
   shortLocation,
   unifiedDiff,
 } from './format.js'
-import { groupBy } from './group-by.js'
 
 export interface ResultOptions {
   /** 0 shows changes and failures, 1 shows every host's messages, and 2 adds the results. */
@@ -53,7 +52,7 @@ export function resultLines(results: readonly HostTaskResult[], options: ResultO
 
 /** Merges entries with the same key. A merged entry uses the key as its text. */
 function merge(entries: readonly Entry[], keyOf: (entry: Entry) => string): Entry[] {
-  return [...groupBy(entries, keyOf)].map(([key, group]) => ({
+  return [...Map.groupBy(entries, keyOf)].map(([key, group]) => ({
     ...group[0]!,
     lines: group.length === 1 ? group[0]!.lines : key.split('\n'),
     hosts: group.flatMap(({ hosts }) => hosts),

@@ -60,7 +60,7 @@ export function createScreen(write: (text: string) => void, stop?: AbortSignal):
     async suspend() {
       pendingPrompts++
       const cleared = drawFrame()
-      const answered = signal()
+      const answered = Promise.withResolvers<void>()
       drawn = cleared.then(() => answered.promise)
       await cleared
       return () => {
@@ -83,7 +83,7 @@ class FrameSpinner extends Spinner {
 
 /** Draws a line with a spinner. listr2 only displays it, and never controls tasks or handles signals. */
 function drawStatusLine(title: string): StatusLine {
-  const removed = signal()
+  const removed = Promise.withResolvers<void>()
   const spinner = new FrameSpinner()
   let line = { title }
   const task = (_context: unknown, running: typeof line): Promise<void> => {
@@ -105,12 +105,4 @@ function drawStatusLine(title: string): StatusLine {
       return ended
     },
   }
-}
-
-function signal(): { promise: Promise<void>; resolve(): void } {
-  let resolve = (): void => undefined
-  const promise = new Promise<void>((fulfil) => {
-    resolve = fulfil
-  })
-  return { promise, resolve }
 }

@@ -101,7 +101,7 @@ function readStream(path: string): Buffer {
   const descriptor = openSync(path, 'r')
   try {
     const buffer = Buffer.allocUnsafe(maxBytes + 1)
-    for (let size = 0; size <= maxBytes; ) {
+    for (let size = 0; size <= maxBytes;) {
       const count = readSync(descriptor, buffer, size, buffer.length - size, null)
       if (count === 0) return buffer.subarray(0, size)
       size += count

@@ -17,12 +17,12 @@ export const peerProgram = (name: string): string => join(folder, 'bin', name)
 /** Returns the name and version of a tool, for a table row. */
 export const peerTitle = (name: PeerName): string => `${name} ${versions[name]}`
 
-/** Installs the tools if needed. @throws Error if Python 3.11 with venv is missing, or PyPI is unreachable */
+/** Installs the tools if needed. @throws Error if Python 3.14 with venv is missing, or PyPI is unreachable */
 export async function installPeers(): Promise<void> {
   if (!existsSync(peerProgram('pip'))) {
-    const check = 'python3 -c "import ensurepip, sys; sys.exit(sys.version_info < (3, 11))"'
+    const check = 'python3 -c "import ensurepip, sys; sys.exit(sys.version_info[:2] != (3, 14))"'
     if ((await runUnchecked(['sh', '-c', check])).code !== 0)
-      throw new Error('Ansible needs Python 3.11 or newer with venv: apt-get install python3-venv')
+      throw new Error('python3 must be Python 3.14 with venv, for ansible-core 2.19: see .python-version')
     await runProcess(['python3', '-m', 'venv', folder])
   }
   const pinned = Object.entries(versions).map(([name, version]) => `${name}==${version}`)

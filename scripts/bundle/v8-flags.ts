@@ -22,9 +22,7 @@ export function growthOf(heapBytes: number): number {
  * saves. V8 prints an error for an unknown flag, so other versions keep their defaults.
  */
 export const v8Flags: Readonly<Record<string, readonly Flag[]>> = {
-  20: [['interrupt-budget', 67_584, 675_840], heapGrowth],
-  22: [['invocation-count-for-turbofan', 3000, 30_000], heapGrowth],
-  24: [['invocation-count-for-turbofan', 3000, 30_000], heapGrowth],
+  26: [['invocation-count-for-turbofan', 3000, 30_000], heapGrowth],
 }
 
 /** The modules of Node.js that most runs load. They come with compiled code too. */

@@ -4,7 +4,7 @@
 set -eu
 cd "$(dirname "$0")/../.."
 
-version=9.6.1
+version=10.3.0
 if [ ! -e ".lab-stryker/$version" ]; then
   rm -rf .lab-stryker
   # Its peer is the vitest of this repository.

@@ -102,7 +102,7 @@ export function startAnsible(hasWorkers = false): AnsibleRunner {
       runners.set(settings, runner)
       const log = join(cwd, 'ansible.log')
       runner.child.stdin.write(`${JSON.stringify({ cwd, args, log })}\n`)
-      const outcome: Outcome = JSON.parse((await runner.answers.next()).value)
+      const outcome: Outcome = JSON.parse((await runner.answers.next()).value!)
       const recap = Object.entries(outcome.recap).map(([host, all]) => [
         host,
         { ...all, failed: all.failures },

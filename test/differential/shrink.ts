@@ -47,7 +47,7 @@ export async function shrink(
       else await visit([...path, key])
     }
   }
-  for (let before: Project | undefined; before !== best; ) {
+  for (let before: Project | undefined; before !== best;) {
     before = best
     await visit([])
   }

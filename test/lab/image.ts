@@ -18,7 +18,7 @@ export interface Recipe {
 /** The packages of a minimal cloud image. It has Python, because cloud-init needs it. */
 const PACKAGES = [
   'systemd systemd-sysv dbus openssh-server iproute2 sudo procps kmod ca-certificates python3',
-  'iputils-ping netbase openssl libstdc++6 less',
+  'iputils-ping netbase openssl libstdc++6 libatomic1 less',
 ].flatMap((line) => line.split(' '))
 
 const OPTIONAL_PACKAGES = ['curl', 'iptables', 'nftables', 'ufw'] as const

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 /** The first surrogate code point, and the first code point after the surrogates. */
 const [surrogateStart, surrogateEnd] = [0xd800, 0xe000]

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { stringify } from 'yaml'
 
 /** Values files, and what Helm 4 reads. An integration test confirms each with Helm. */

@@ -26,7 +26,7 @@ async function bundle(path: string): Promise<string> {
     packages: 'external',
     platform: 'node',
     format: 'esm',
-    target: 'node20',
+    target: 'node26',
     logLevel: 'warning',
   })
   renameSync(temporaryPath, path)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 /** test/properties.ts overrides these defaults. */
 const { TSPLAY_PROPERTY_SEED: seed = '1', TSPLAY_PROPERTY_TIMES: times = '1' } = process.env

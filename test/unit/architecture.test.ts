@@ -110,7 +110,7 @@ describe('architecture', () => {
     const folders = ['runner', 'roles', 'playbooks', 'scripts', 'test']
       .flatMap((top) => readdirSync(join(root, top), { recursive: true, withFileTypes: true }))
       .filter((entry) => entry.isFile())
-      .map((entry) => relative(root, entry.parentPath ?? entry.path))
+      .map((entry) => relative(root, entry.parentPath))
     const large = [...new Set(folders)].filter(
       (folder) => folders.filter((each) => each === folder).length > 30,
     )

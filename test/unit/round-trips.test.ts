@@ -1,6 +1,6 @@
 import { createHash, randomBytes } from 'node:crypto'
 import { Readable } from 'node:stream'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { readConfig } from '../../runner/app/options/ansible-config.js'
 import { compileJinjaFile } from '../../runner/expression/jinja/compile.js'
@@ -85,8 +85,8 @@ function toPythonLiteral(each: unknown): string {
     : String(each)
 }
 
-it('round-trips Python literals', () => {
-  fc.assert(
+it('round-trips Python literals', async () => {
+  await fc.assert(
     fc.property(value, (each) => {
       expect(pythonLiteral(toPythonLiteral(each))).toEqual(each)
     }),
@@ -95,16 +95,16 @@ it('round-trips Python literals', () => {
 
 const shellWord = (each: string): string => `'${each.replaceAll("'", "'\\''")}'`
 
-it('round-trips shell words', () => {
-  fc.assert(
+it('round-trips shell words', async () => {
+  await fc.assert(
     fc.property(fc.array(text), (words) => {
       expect(splitShellWords(words.map(shellWord).join(' '))).toEqual(words)
     }),
   )
 })
 
-it('round-trips inventory variables in INI and YAML', () => {
-  fc.assert(
+it('round-trips inventory variables in INI and YAML', async () => {
+  await fc.assert(
     fc.property(value, (each) => {
       const texts = {
         hosts: `[web]\none x=${shellWord(toPythonLiteral(each))}\n`,
@@ -119,13 +119,13 @@ it('round-trips inventory variables in INI and YAML', () => {
   )
 })
 
-it('round-trips text through Jinja string literals, to_json and to_yaml', () => {
+it('round-trips text through Jinja string literals, to_json and to_yaml', async () => {
   const quoteString = (each: string): string => `'${each.replace(/[\\']/g, '\\$&')}'`
   const print = (source: string, x: string): unknown =>
     compileJinjaFile({ path: 'x.j2', text: source }, ({ message }) => expect.unreachable(message))?.evaluate(
       scopeOf({ x }),
     )
-  fc.assert(
+  await fc.assert(
     fc.property(text, (x) => {
       expect(print(`{{ ${quoteString(x)} }}`, '')).toBe(x)
       expect(JSON.parse(String(print('{{ x | to_json }}', x)))).toBe(x)
@@ -135,18 +135,18 @@ it('round-trips text through Jinja string literals, to_json and to_yaml', () => 
   )
 })
 
-it('round-trips ssh_config values', () => {
+it('round-trips ssh_config values', async () => {
   const quoted = (each: string): string => `"${each.replace(/["\\]/g, '\\$&')}"`
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(text.filter(isSingleLine), { minLength: 1 }), (words) => {
       expect(configLine(`  Host = ${words.map(quoted).join(' ')} # who`, 'x:1')?.words).toEqual(words)
     }),
   )
 })
 
-it('round-trips ansible.cfg settings', () => {
+it('round-trips ansible.cfg settings', async () => {
   const plain = text.filter((each) => isSingleLine(each) && !/(^|\s);/.test(each)).map((each) => each.trim())
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(plain), (values) => {
       const lines = values.map((each, index) => `key_${index} = ${each}`)
       const settings = readConfig({ path: 'ansible.cfg', text: `[defaults]\n${lines.join('\n')}\n` })
@@ -166,7 +166,7 @@ it('round-trips plain and hashed known_hosts entries for any port', async () => 
   })
   const file = `${temporaryFolder()}/known_hosts`
   const known = new Map<string, Buffer>()
-  const property = fc.asyncProperty(host, async (each) => {
+  const property = fc.property(host, async (each) => {
     const settings = {
       ...each,
       name: 'x',
@@ -193,39 +193,35 @@ it('round-trips files through a tar archive with any chunk size', async () => {
     mtime: fc.nat(),
     mode: fc.constantFrom('0644', '4755'),
   })
-  const property = fc.asyncProperty(
-    fc.array(file),
-    fc.integer({ min: 1, max: 3000 }),
-    async (files, size) => {
-      const { stream } = tarOf(
-        files.map(({ content, ...each }, index) => ({
-          ...each,
-          kind: 'file',
-          path: `${index}`,
-          size: content.length,
-          sha256: '',
-          stream: () => Readable.from([Buffer.from(content)], { objectMode: false }),
-        })),
-      )
-      const bytes = Buffer.concat(await stream.toArray())
-      const pieces = Array.from({ length: Math.ceil(bytes.length / size) }, (_, at) =>
-        bytes.subarray(at * size, (at + 1) * size),
-      )
-      if (files.length === 0) return
-      const { entries, sha256 } = await readTar(Readable.from(pieces, { objectMode: false }), () => true)
-      expect(entries.map(({ path, size: length }) => [path, length])).toEqual(
-        files.map(({ content }, index) => [`${index}`, content.length]),
-      )
-      const all = Buffer.concat(files.map(({ content }) => content))
-      expect(sha256).toBe(createHash('sha256').update(all).digest('hex'))
-    },
-  )
+  const property = fc.property(fc.array(file), fc.integer({ min: 1, max: 3000 }), async (files, size) => {
+    const { stream } = tarOf(
+      files.map(({ content, ...each }, index) => ({
+        ...each,
+        kind: 'file',
+        path: `${index}`,
+        size: content.length,
+        sha256: '',
+        stream: () => Readable.from([Buffer.from(content)], { objectMode: false }),
+      })),
+    )
+    const bytes = Buffer.concat(await stream.toArray())
+    const pieces = Array.from({ length: Math.ceil(bytes.length / size) }, (_, at) =>
+      bytes.subarray(at * size, (at + 1) * size),
+    )
+    if (files.length === 0) return
+    const { entries, sha256 } = await readTar(Readable.from(pieces, { objectMode: false }), () => true)
+    expect(entries.map(({ path, size: length }) => [path, length])).toEqual(
+      files.map(({ content }, index) => [`${index}`, content.length]),
+    )
+    const all = Buffer.concat(files.map(({ content }) => content))
+    expect(sha256).toBe(createHash('sha256').update(all).digest('hex'))
+  })
   await fc.assert(property, { numRuns: runs(50) })
 })
 
-it('round-trips journal events', () => {
+it('round-trips journal events', async () => {
   const folder = temporaryFolder()
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(text), (texts) => {
       const file = openJournal(folder, (why) => expect.unreachable(why))
       const journal = createJournal(file.write)

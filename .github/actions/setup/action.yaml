@@ -11,7 +11,9 @@ runs:
   steps:
     - uses: actions/setup-node@v4
       with:
-        node-version: 20
+        node-version: 26
+    - name: Install the Python of .python-version, for ansible-core
+      uses: actions/setup-python@v5
     - name: Install micromamba, for the tests with real Kubernetes
       uses: mamba-org/setup-micromamba@v2
       with:

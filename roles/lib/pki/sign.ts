@@ -21,7 +21,8 @@ const backdateMs = 300_000
 
 export const newKey = (): KeyObject => generateKeyPairSync('ec', { namedCurve: 'P-256' }).privateKey
 
-const publicBytes = (key: KeyObject): Buffer => createPublicKey(key).export({ type: 'spki', format: 'der' })
+const publicBytes = (key: KeyObject): Buffer<ArrayBuffer> =>
+  createPublicKey(key).export({ type: 'spki', format: 'der' })
 
 /** Converts a key for WebCrypto, with which the library signs. */
 async function signingWith(key: KeyObject) {

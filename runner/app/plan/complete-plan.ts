@@ -3,7 +3,6 @@ import type { ShownProblem } from '../../events.js'
 import { hostList } from '../../host-ranges.js'
 import { actionOf, type Outline, type PlannedAction } from '../../modules/control/outline.js'
 import { problemText } from '../../problems.js'
-import { groupBy } from '../../report/group-by.js'
 import { coverFinder } from './covers.js'
 import type { Finding } from './findings.js'
 
@@ -61,7 +60,7 @@ export const namesOf = (
 
 /** Gives equal findings of several hosts one line. */
 const merged = (findings: readonly Finding[]): PlannedChange[] =>
-  [...groupBy(findings, ({ change, text }) => `${change?.action} ${text}`).values()].map((same) => ({
+  [...Map.groupBy(findings, ({ change, text }) => `${change?.action} ${text}`).values()].map((same) => ({
     action: same[0]!.change?.action ?? 'unknown',
     text: same[0]!.text,
     hosts: [...new Set(same.flatMap(({ target, once, change }) => (once && !change ? [] : target)))].sort(),
@@ -81,7 +80,7 @@ function outlined({ parts, ...change }: Outline['changes'][number]): PlannedChan
 }
 
 export function completePlan({ covers, ...outline }: Outline, findings: readonly Finding[]): CompletePlan {
-  const byCover = groupBy(
+  const byCover = Map.groupBy(
     findings.filter(({ warning }) => !warning),
     coverFinder(covers),
   )

@@ -1,12 +1,11 @@
 import { amount } from '../../host-ranges.js'
-import { groupBy } from '../../report/group-by.js'
 import { allChanges, type CompletePlan, type PlannedChange } from './complete-plan.js'
 
 const actions = ['create', 'change', 'delete', 'unknown'] as const
 
 /** Formats one verb for each thing as `2 nodes to add, 1 to restart`. */
 const tally = (kind: string, verbs: readonly string[]): string =>
-  [...groupBy(verbs, String)]
+  [...Map.groupBy(verbs, String)]
     .map(
       ([verb, { length }], at) =>
         `${at === 0 ? amount(length, kind) : length} ${verb === 'unknown' ? verb : `to ${verb}`}`,
@@ -34,7 +33,7 @@ export function countsLine(plan: CompletePlan): string {
   if (!plan.machines && all.every(({ kind }) => kind === undefined))
     return plainCounts(all, plan.steps.length)
   const { kind: machine = '', names = {}, verbs = {} } = plan.machines ?? {}
-  const kinds = groupBy(
+  const kinds = Map.groupBy(
     all,
     ({ kind, isOwn, hosts }) =>
       kind ?? (!isOwn && hosts.some((host) => Object.hasOwn(names, host)) ? machine : undefined),

@@ -3,7 +3,6 @@ import { existsSync, readFileSync, statSync } from '../../disk.js'
 import { hostList } from '../../host-ranges.js'
 import { digestOfFiles } from '../../library/digest.js'
 import { shippedFolder } from '../../library/shipped-folder.js'
-import { groupBy } from '../../report/group-by.js'
 import { diskFiles } from '../../syntax/files.js'
 import { readVersion } from '../../version.js'
 import type { AppOptions } from '../options/options.js'
@@ -81,7 +80,7 @@ export function fingerprintOf(prediction: Prediction, options: AppOptions, cwd: 
   const changed = findings.filter(
     ({ change, target }) => change?.content !== undefined && !change.isUnknown && target !== 'localhost',
   )
-  const contents = [...groupBy(changed, ({ text }) => mask(text))].map(([text, same]) => {
+  const contents = [...Map.groupBy(changed, ({ text }) => mask(text))].map(([text, same]) => {
     const ofHosts = same.map(({ target, change }) => {
       const content = key === undefined ? change!.writes.map(comparable).join() : revealed(change!.content)
       return digestOf(`${target} ${mask(portable(content))}`)

@@ -1,6 +1,5 @@
 import type { Row } from '../../events.js'
 import { amount } from '../../host-ranges.js'
-import { groupBy } from '../../report/group-by.js'
 import { indented, problemRows, rowLines } from '../../report/rows.js'
 import { type CompletePlan, namesOf, type PlannedChange, planMarks } from './complete-plan.js'
 import { countsLine } from './counts.js'
@@ -28,7 +27,7 @@ function changeRows({ action, text, details, parts }: PlannedChange, isFull: boo
 function changeSections(plan: CompletePlan, isFull: boolean): Row[] {
   const changes = [...plan.changes, ...(isFull ? [...plan.counted.values()].flat() : [])]
   const rank = ({ hosts }: PlannedChange): number => hosts.length || Number.MAX_SAFE_INTEGER
-  return [...groupBy(changes, ({ hosts }) => hosts.join(' ')).values()]
+  return [...Map.groupBy(changes, ({ hosts }) => hosts.join(' ')).values()]
     .sort(([a], [b]) => rank(b!) - rank(a!) || (String(a!.hosts) < String(b!.hosts) ? -1 : 1))
     .flatMap((group) => {
       const isWhole = isFull || group.some(({ action }) => action === 'delete')
@@ -46,7 +45,7 @@ const foldedRows = ({ counted }: CompletePlan): Row[] =>
   }))
 
 const noteSections = (plan: CompletePlan, isFull: boolean): Row[] =>
-  [...groupBy(plan.notes, ({ hosts }) => namesOf(plan, hosts, isFull))].flatMap(([hosts, notes]) =>
+  [...Map.groupBy(plan.notes, ({ hosts }) => namesOf(plan, hosts, isFull))].flatMap(([hosts, notes]) =>
     section(
       hosts ? `Notes on ${hosts}` : 'Notes',
       notes.map(({ text }) => ({ text, isVerbatim: text.includes('  ') })),

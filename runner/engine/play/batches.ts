@@ -19,8 +19,7 @@ export function splitIntoBatches<T>(hosts: readonly T[], sizes: readonly number[
 
 /** The value of `serial`: the sizes of the batches, or the hosts of each batch. */
 export type Serial =
-  | { readonly sizes: readonly number[] }
-  | { readonly lists: readonly (readonly string[])[] }
+  { readonly sizes: readonly number[] } | { readonly lists: readonly (readonly string[])[] }
 
 /**
  * Evaluates `serial`. A percentage of `total` is rounded down, to at least one host.

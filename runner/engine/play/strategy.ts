@@ -196,7 +196,7 @@ async function walkFree(
   const isPinned = batch.play.strategy === 'host_pinned'
   const slot: Slot = isPinned ? (work) => work() : run.forks
   const walkOne = async (cursor: HostCursor): Promise<void> => {
-    for (let active = true; active && !run.abort.aborted; ) {
+    for (let active = true; active && !run.abort.aborted;) {
       const isEnding = run.stop.aborted || aborted || cursor.host.mayReconnect
       if (isEnding && !skipToCleanup(run, cursor)) return
       const outcome = (await performGroup(run, batch, stepper, [cursor], slot)).get(cursor)

@@ -135,7 +135,7 @@ export function* tasksAfter(
   remaining: RemainingNodes,
   expandInclude: ExpandInclude,
 ): Generator<UpcomingTask> {
-  for (let current: RemainingNodes | undefined = remaining; current; ) {
+  for (let current: RemainingNodes | undefined = remaining; current;) {
     const { nodes, always, layers }: RemainingNodes = current
     let { from, outer }: RemainingNodes = current
     for (; nodes[from]?.kind === 'task'; from++) yield { task: nodes[from] as Task, always, layers }

@@ -20,7 +20,7 @@ interface OutputTag {
  */
 export function plainOutputTags(text: string): OutputTag[] | undefined {
   const outputTags: OutputTag[] = []
-  for (let at = 0; ; ) {
+  for (let at = 0; ;) {
     const start = text.indexOf('<%', at)
     const close = text.indexOf('%>', at)
     if (start < 0) return close < 0 && outputTags.length > 0 ? outputTags : undefined

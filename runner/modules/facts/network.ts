@@ -33,7 +33,7 @@ export function readNetwork({ links, addresses, routes, routes6, table, dns }: N
     .filter(([name]) => name !== 'lo')
     .map(([name = '', mac = '', mtu = '', state = '']): Interface => {
       const addressLines = addresses.filter((line) =>
-        new RegExp(`^\\d+:\\s+${escapeRegExp(name)}(@\\S+)?\\s`).test(line),
+        new RegExp(`^\\d+:\\s+${RegExp.escape(name)}(@\\S+)?\\s`).test(line),
       )
       const ipv4 = addressesOf(addressLines, 'inet')
       const ipv6 = addressesOf(addressLines, 'inet6')
@@ -48,8 +48,6 @@ export function readNetwork({ links, addresses, routes, routes6, table, dns }: N
     dns: readDns(dns),
   }
 }
-
-const escapeRegExp = (text: string) => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')
 
 function addressesOf(lines: readonly string[], family: 'inet' | 'inet6'): string[] {
   return lines.flatMap((line) => {

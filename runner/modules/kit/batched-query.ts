@@ -55,7 +55,7 @@ export function loadQuery(vars: readonly string[]): string {
 export function splitBatchOutput(stdout: Buffer, mark: string, count: number): readonly Buffer[] | undefined {
   const end = Buffer.from(`\n${mark}\n`)
   const pieces: Buffer[] = []
-  for (let from = 0; from < stdout.length; ) {
+  for (let from = 0; from < stdout.length;) {
     const to = stdout.indexOf(end, from)
     if (to < 0) return undefined
     pieces.push(stdout.subarray(from, to))

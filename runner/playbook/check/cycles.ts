@@ -54,7 +54,7 @@ export function cycleSuspects(layers: readonly Layer[]): Set<string> {
       new Set([...needed].filter((n) => dependencies.has(n))),
     ]),
   )
-  for (let removed = true; removed; ) {
+  for (let removed = true; removed;) {
     removed = false
     for (const [name, needed] of remaining) {
       for (const each of needed) if (!remaining.has(each)) needed.delete(each)

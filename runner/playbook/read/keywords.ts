@@ -1,13 +1,6 @@
 /** The places where keywords can appear. */
 export type KeywordContext =
-  | 'play'
-  | 'import_playbook'
-  | 'apply'
-  | 'block'
-  | 'task'
-  | 'handler'
-  | 'role'
-  | 'loop_control'
+  'play' | 'import_playbook' | 'apply' | 'block' | 'task' | 'handler' | 'role' | 'loop_control'
 
 /** Keywords that all children inherit, with the innermost value winning (Ansible's "Base" attributes). */
 export const inheritable = [

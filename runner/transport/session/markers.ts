@@ -32,7 +32,7 @@ export function markerReader(nonce: string, sink: MarkerSink): (chunk: Buffer) =
   return (chunk) => {
     const bytes = carry ? Buffer.concat([carry, chunk]) : chunk
     carry = undefined
-    for (let from = 0; from < bytes.length; ) {
+    for (let from = 0; from < bytes.length;) {
       const found = bytes.indexOf(start, from)
       const at = found < 0 ? bytes.length - partialStart(bytes.subarray(from), start) : found
       if (at > from) sink.data(bytes.subarray(from, at))

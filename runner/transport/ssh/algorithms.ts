@@ -19,7 +19,7 @@ export function applyList(kind: AlgorithmKind, list: string | undefined): string
   return wanted.length > 0 ? wanted : defaults.filter((name) => words.includes(certificateAlgorithm(name)))
 }
 
-/** The algorithms that ssh2 1.17.0 supports and OpenSSH offers by default. AES-GCM is first: it is fastest with hardware AES. */
+/** The algorithms that ssh2 2.0.0 supports and OpenSSH offers by default. AES-GCM is first: it is fastest with hardware AES. */
 export const supported = {
   ciphers: [
     'aes128-gcm@openssh.com',
@@ -30,6 +30,7 @@ export const supported = {
     'aes256-ctr',
   ],
   kexalgorithms: [
+    'mlkem768x25519-sha256',
     'curve25519-sha256',
     'curve25519-sha256@libssh.org',
     'ecdh-sha2-nistp256',

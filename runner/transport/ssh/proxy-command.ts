@@ -27,6 +27,7 @@ export function startProxyCommand(command: string): ProxyProcess {
     printed = (printed + chunk.toString('latin1')).slice(-2000)
   })
   child.stdin.on('error', () => {})
+  // @ts-expect-error Node.js documents this pair of streams, but its types accept only web streams.
   const stream = Duplex.from({ readable: child.stdout, writable: child.stdin })
   const ended = new Promise<void>((resolve) => child.once('close', () => resolve()))
   const waitForExit = (): Promise<void> => Promise.race([ended, sleep(stderrMs, undefined, { ref: false })])

@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it, onTestFinished } from 'vitest'
 import { temporaryFolder } from '../../support/playbook.js'
 import { runs } from '../../support/properties.js'
@@ -30,7 +30,7 @@ const initialCommands = [
   { on: ['agent-1'], action: 'delete', name: 'a', check: true },
   { on: ['server-1'], action: 'create', name: 'b', check: false },
 ] as const
-const commands = [...initialCommands, ...fc.sample(command, runs(5))]
+const commands = [...initialCommands, ...(await fc.sample(command, { numRuns: runs(5) }))]
 
 it.each([[[]], [['--keep-connections', '60']]])(
   `runs ${commands.length} ad hoc commands exactly as given: %j`,

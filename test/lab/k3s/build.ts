@@ -42,7 +42,7 @@ async function bundle(): Promise<string> {
     bundle: true,
     write: false,
     platform: 'node',
-    target: 'node20',
+    target: 'node26',
     format: 'cjs',
     minifyWhitespace: true,
     minifySyntax: true,

@@ -154,7 +154,7 @@ beforeEach((context) => {
   })
 })
 
-describe.sequential('the life cycle of a cluster', () => {
+describe('the life cycle of a cluster', () => {
   it('installs a single server', async () => {
     await expectConverges('cluster')
     await expectStatus()

@@ -114,7 +114,7 @@ export async function randomEdits(site: Site, steps: number, seed: number): Prom
   const addons = new AddonModel(site, `addon${seed}`)
   const gitOps = new GitOpsModel(site)
   await addons.apply(varsOf(site, previous, addons.manifests()))
-  for (let step = 1; step <= steps; ) {
+  for (let step = 1; step <= steps;) {
     const { wish } = model
     const all = {
       ...edits,

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 // Playbooks for the hosts `a` and `b`. They use few file names, so that tasks often touch the same file. Results do not depend
 // on which host is faster: hosts share a counter only with `serial: 1`, and a delegated task goes to the other host.

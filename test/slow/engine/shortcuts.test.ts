@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it, onTestFinished } from 'vitest'
 import { run } from '../../../runner/index.js'
 import { createTransport } from '../../../runner/transport/index.js'
@@ -78,7 +78,7 @@ it(`gives the same results with and without shortcuts for ${count} generated pla
   const hosts = await Promise.all(targets.map((target) => createTransport().connect(target)))
   onTestFinished(async () => void (await Promise.all(hosts.map((host) => host.close()))))
   // With one fork, there are more hosts than forks.
-  const property = fc.asyncProperty(playbooks, fc.constantFrom(1, 50), async (playbook, forks) => {
+  const property = fc.property(playbooks, fc.constantFrom(1, 50), async (playbook, forks) => {
     const observed = (prefetch: boolean) => observe(playbook, { prefetch, forks }, hosts)
     expect(await observed(true)).toEqual(await observed(false))
   })

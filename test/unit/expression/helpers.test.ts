@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { helpers } from '../../../runner/expression/index.js'
 import { issue } from '../../lab/k3s/src/pki/issue.js'
@@ -142,9 +142,9 @@ describe('versionCompare', () => {
   })
 })
 
-it('quote round-trips through a real shell', () => {
+it('quote round-trips through a real shell', async () => {
   const word = anyText().filter((s) => !s.includes('\0'))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(word, { minLength: 1, maxLength: 20 }), (words) => {
       const quoted = words.map((each) => evaluate('quote(w)', { w: each }))
       const output = execFileSync('/bin/sh', ['-c', `printf '%s\\0' ${quoted.join(' ')}`])

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { readHostKey } from '../../../runner/inventory/host-key.js'
 import { expandRanges, RangeSyntaxError } from '../../../runner/inventory/ranges.js'
@@ -51,14 +51,14 @@ describe('ranges', () => {
     expect(() => expandRanges(pattern)).toThrow(RangeSyntaxError)
   })
 
-  it('expands any numeric range from begin to end with uniform padding', () => {
+  it('expands any numeric range from begin to end with uniform padding', async () => {
     const bounds = fc.tuple(
       fc.nat(300),
       fc.nat(300),
       fc.integer({ min: 1, max: 9 }),
       fc.integer({ min: 1, max: 5 }),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(bounds, ([begin, length, step, width]) => {
         const end = begin + length
         const pad = (n: number) => String(n).padStart(String(end).length + width, '0')

@@ -1,4 +1,4 @@
-import { DefaultRenderer } from 'listr2'
+import { ProcessOutput } from 'listr2'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { createTtyReporter } from '../../../runner/report/tty.js'
 import { eventsOf, result } from './support.js'
@@ -8,7 +8,7 @@ async function startPlay() {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] })
   vi.stubEnv('LISTR_FORCE_TTY', '1')
   vi.spyOn(process.stdout, 'write').mockReturnValue(true)
-  const redraws = vi.spyOn(DefaultRenderer.prototype, 'create').mock.results
+  const redraws = vi.spyOn(ProcessOutput.prototype, 'update').mock.calls
   const written: string[] = []
   const reporter = createTtyReporter({ colour: false, verbosity: 0, write: (text) => written.push(text) })
   onTestFinished(async () => {
@@ -36,8 +36,8 @@ it('redraws by the clock during 10,000 events, and writes each result once', asy
   await expect.poll(() => written.length).toBeGreaterThan(1)
   await reporter.close?.()
   expect(redraws.length).toBeLessThan(50)
-  expect(redraws.map(({ value }) => value).join()).toContain('Everything  web : write a file')
-  expect(redraws.filter(({ value }) => value.includes('\n'))).toEqual([])
+  expect(redraws.join()).toContain('Everything  web : write a file')
+  expect(redraws.filter(([frame]) => frame.includes('\n'))).toEqual([])
   expect(written.join('')).toMatch(
     /^❯ Everything\n( {2}~ web : write a file {2}a\n){2500}✔ Everything +2 hosts .*\n$/,
   )

@@ -1,5 +1,5 @@
 import { inspect } from 'node:util'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { formsOf, piecesOf } from '../../../runner/secrets/forms.js'
 import type { Form } from '../../../runner/secrets/matcher.js'
@@ -72,9 +72,9 @@ describe('redaction', () => {
       expect(shown).not.toContain(piece)
   })
 
-  it('masks an arbitrary secret in arbitrary text', () => {
+  it('masks an arbitrary secret in arbitrary text', async () => {
     const texts = fc.string({ unit: 'binary' })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string({ minLength: 4 }), texts, texts, (secret, before, after) => {
         const redactor = createRedactor()
         redactor.add(new Secret(secret))
@@ -84,8 +84,8 @@ describe('redaction', () => {
     )
   })
 
-  it('leaves text without secrets unchanged', () => {
-    fc.assert(
+  it('leaves text without secrets unchanged', async () => {
+    await fc.assert(
       fc.property(fc.string(), (text) => {
         const redactor = createRedactor()
         redactor.add('a secret that no text holds')
@@ -173,7 +173,7 @@ function plainlyMasked(secrets: readonly string[], input: string): string {
 }
 
 describe('many similar secrets', () => {
-  it('are masked as by a plain search, also if they arrive between the texts', () => {
+  it('are masked as by a plain search, also if they arrive between the texts', async () => {
     const tail = fc.string({ unit: fc.constantFrom(...`aab0 '"\\/?é\n`), maxLength: 12 })
     const secret = fc
       .tuple(fc.constantFrom('aaaa', 'same start ', 'YWFh'), tail)
@@ -182,7 +182,7 @@ describe('many similar secrets', () => {
       fc.array(secret, { minLength: 1, maxLength: 25 }),
       fc.array(fc.tuple(fc.nat(), tail), { maxLength: 3 }),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(round, { maxLength: 4 }), (rounds) => {
         const redactor = createRedactor()
         const known: string[] = []

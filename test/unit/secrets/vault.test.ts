@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { vaultCommand } from '../../../runner/cli/commands/vault.js'
 import { Secret } from '../../../runner/secrets/secret.js'
@@ -29,8 +29,8 @@ describe('the ansible-vault format', () => {
     expect(writeEnvelope(encrypt(content, 'open sesame', envelope.id, envelope.salt))).toBe(recorded)
   })
 
-  it('round-trips arbitrary content', () => {
-    fc.assert(
+  it('round-trips arbitrary content', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 70 }), (bytes) => {
         const text = writeEnvelope(encrypt(Buffer.from(bytes), 'x', undefined))
         expect(decrypt(readEnvelope(text), 'x')).toEqual(Buffer.from(bytes))

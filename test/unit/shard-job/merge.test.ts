@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { RunMerger } from '../../../runner/app/shard-job/merge.js'
 import { createKey, openPacket, sealPacket } from '../../../runner/app/shard-job/wire.js'
@@ -61,7 +61,7 @@ describe('RunMerger', () => {
   it('produces the output and recap of an unsharded run, in any order of arrival', async () => {
     await record()
     const [unshardedEvents = []] = recorded
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.integer({ min: 1, max: 3 }), fc.nat(12)), { maxLength: 80 }),
         (turns) => {

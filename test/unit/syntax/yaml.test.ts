@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { toPlain } from '../../../runner/syntax/read.js'
 import { parseYaml, stringifyYaml } from '../../../runner/syntax/yaml.js'
@@ -42,7 +42,7 @@ describe('documents', () => {
     expect(plain).toMatchObject({ value: 1.3, style: 'plain', raw: '1.30' })
   })
 
-  it('round-trips arbitrary values', () => {
+  it('round-trips arbitrary values', async () => {
     const text = fc
       .string({ unit: 'grapheme' })
       .filter((s) => !/[\u0000-\u0008\u000b-\u001f\u007f-\u009f]/.test(s))
@@ -51,7 +51,7 @@ describe('documents', () => {
       list: fc.array(tie('value'), { maxLength: 4 }),
       object: fc.dictionary(text, tie('value'), { maxKeys: 4 }),
     })).object
-    fc.assert(
+    await fc.assert(
       fc.property(value, (object) => {
         const { value: back = {}, messages } = read(stringifyYaml(object))
         expect(messages).toEqual([])

@@ -86,7 +86,7 @@ function mergeRanges(ranges: readonly Range[]): Range[] {
 
 function blocksOf({ version, first, end }: Range): string[] {
   const blocks: string[] = []
-  for (let at = first; at < end; ) {
+  for (let at = first; at < end;) {
     let bits = 0n
     while (at % (2n << bits) === 0n && at + (2n << bits) <= end) bits++
     const address = writeAddress({ version, value: at })

@@ -131,7 +131,7 @@ export async function installCharts(
   readDropped: ReadDropped,
 ): Promise<Map<ChartStep, Outcome>> {
   const outcomes = new Map<ChartStep, Outcome>()
-  for (let queue = steps; queue.length > 0; ) {
+  for (let queue = steps; queue.length > 0;) {
     for (const step of queue) {
       const outcome = await install(
         execution,

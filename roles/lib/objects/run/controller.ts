@@ -10,8 +10,7 @@ import { applyWrites, type Execution, isInterrupted, until } from './objects.js'
 
 /** The result of a run of Helm. `left`: it has not started. */
 export type Outcome =
-  | { readonly state: 'installed' }
-  | { readonly state: 'failed' | 'pending' | 'left'; readonly cause: string }
+  { readonly state: 'installed' } | { readonly state: 'failed' | 'pending' | 'left'; readonly cause: string }
 
 export const interrupted: Outcome = { state: 'left', cause: 'the run was interrupted' }
 

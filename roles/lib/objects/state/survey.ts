@@ -172,7 +172,7 @@ export async function readDependents(
 }
 
 async function readOwners(client: Client, cluster: Cluster): Promise<void> {
-  for (let count = 0; count < cluster.all().length; ) {
+  for (let count = 0; count < cluster.all().length;) {
     const added = cluster.all().slice(count)
     count += added.length
     await readMore(client, cluster, added.flatMap(ownersOf))

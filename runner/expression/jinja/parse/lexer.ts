@@ -141,11 +141,14 @@ class Lexer {
   private readRaw(inside: number, at: number): boolean {
     const open = this.delimiters.block_start_string
     const close = this.delimiters.block_end_string
-    const begin = new RegExp(`\\s*raw\\s*([-+]?)${escaped(close)}`, 'y')
+    const begin = new RegExp(`\\s*raw\\s*([-+]?)${RegExp.escape(close)}`, 'y')
     begin.lastIndex = inside
     const first = begin.exec(this.source)
     if (!first) return false
-    const finish = new RegExp(`${escaped(open)}([-+]?)\\s*endraw\\s*([-+]?)${escaped(close)}`, 'g')
+    const finish = new RegExp(
+      `${RegExp.escape(open)}([-+]?)\\s*endraw\\s*([-+]?)${RegExp.escape(close)}`,
+      'g',
+    )
     finish.lastIndex = begin.lastIndex
     const last = finish.exec(this.source)
     if (!last) throw new JinjaSyntaxError('this raw block is not closed: {% endraw %} is missing', at)
@@ -171,7 +174,7 @@ class Lexer {
   /** Reads tokens up to the first closing delimiter outside of brackets, and returns its position. */
   private readTokens(from: number, isEnd: (cursor: number) => boolean): number {
     let cursor = from
-    for (let depth = 0; ; ) {
+    for (let depth = 0; ;) {
       if (depth === 0 && isEnd(cursor)) return cursor
       tokenPattern.lastIndex = cursor
       const value = tokenPattern.exec(this.source)?.[0]
@@ -216,11 +219,9 @@ const lineOpening = (
 ): OpeningDelimiter[] =>
   delimiter === ''
     ? []
-    : [{ kind, delimiter, linePattern: new RegExp(before + escaped(delimiter), 'gm'), next: -1 }]
+    : [{ kind, delimiter, linePattern: new RegExp(before + RegExp.escape(delimiter), 'gm'), next: -1 }]
 
 const signAt = (text: string, at: number): string => (text[at] === '-' || text[at] === '+' ? text[at]! : '')
-
-const escaped = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')
 
 function typeOf(value: string): Token['type'] | undefined {
   if (/^\s/.test(value)) return undefined

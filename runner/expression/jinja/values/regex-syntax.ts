@@ -28,7 +28,7 @@ const literal = (code: number): string =>
 
 let casedLetters: string | undefined
 
-/** Adds the other case of each letter to the contents of a class. Node.js 20 cannot ignore case in a part of a pattern. */
+/** Adds the other case of each letter to the contents of a class. With the flag `a`, only ASCII letters have one. */
 function withCases(contents: string, flags: string): string {
   if (!flags.includes('i')) return contents
   casedLetters ??= Array.from({ length: 0xd800 }, (_, code) => String.fromCharCode(code))

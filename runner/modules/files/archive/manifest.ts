@@ -1,8 +1,7 @@
 import { createHash } from 'node:crypto'
 import { pipeline, Readable } from 'node:stream'
 import { createGunzip } from 'node:zlib'
-import { Header, type HeaderData } from 'tar/header'
-import { Pax } from 'tar/pax'
+import { Header, type HeaderData, Pax } from 'tar/raw'
 import { ModuleFailure } from '../../kit/module.js'
 
 /** An archive member. */
@@ -210,7 +209,7 @@ class BlockReader {
 
   /** Passes `size` bytes to `use` in chunks, then skips the block padding. */
   async streamContent(size: number, use: (chunk: Buffer) => void): Promise<void> {
-    for (let left = size; left > 0; ) {
+    for (let left = size; left > 0;) {
       const piece = await this.take(Math.min(left, 64 * 1024))
       if (!piece) throw new ModuleFailure('the archive is cut short')
       use(piece)

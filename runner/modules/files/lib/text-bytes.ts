@@ -8,7 +8,7 @@ export function decodeText(bytes: Buffer): string {
   const text = bytes.toString('utf8')
   if (!text.includes('\ufffd') || Buffer.from(text, 'utf8').equals(bytes)) return text
   let decoded = ''
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const length = sequenceLength(bytes, at)
     decoded +=
       length === 0 ? String.fromCharCode(firstEscape + bytes[at]!) : bytes.toString('utf8', at, at + length)

@@ -54,7 +54,7 @@ function request(path: string, message: Buffer, timeoutMs: number): Promise<Buff
     socket.setTimeout(timeoutMs, () => finish(new Error('ssh-agent does not answer')))
     socket.once('error', finish)
     socket.once('close', () => finish(new Error('the agent closed the connection')))
-    socket.on('data', (chunk) => {
+    socket.on('data', (chunk: Buffer) => {
       received = Buffer.concat([received, chunk])
       if (received.length >= 4 && received.length >= 4 + received.readUInt32BE(0)) finish()
     })

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { beforeEach, expect, test, vi } from 'vitest'
 import { parseValuesFile, valuesText } from '../../../../roles/lib/objects/input/values-file.js'
 import { goSettings, hasKubernetes, kubernetesTools } from '../../../support/api-server.js'
@@ -73,9 +73,9 @@ test.each(readableValues)('Helm 4 reads %j as the unit test expects', (text, val
   expect(readFile(text)).toEqual(values)
 })
 
-test('a generated document means what it means to Helm 4, and so does the text that Helm gets', () => {
+test('a generated document means what it means to Helm 4, and so does the text that Helm gets', async () => {
   const numRuns = Number(process.env.TSPLAY_RANDOM_STEPS ?? 5000)
-  const ours = accepted(fc.sample(valuesDocument, { seed, numRuns }))
+  const ours = accepted(await fc.sample(valuesDocument, { seed, numRuns }))
   expect(ours.length).toBeGreaterThan(numRuns / 2)
   const sent = ours.map(({ values }) => ({ text: valuesText(values), values }))
   const found = [
@@ -97,8 +97,8 @@ test('a generated document means what it means to Helm 4, and so does the text t
   expect(found.sort((a, b) => a.length - b.length).join('\n')).toBe('')
 })
 
-test('generated documents are merged as Helm 4 merges them', () => {
-  const ours = accepted(fc.sample(valuesStream, { seed, numRuns: 30 }))
+test('generated documents are merged as Helm 4 merges them', async () => {
+  const ours = accepted(await fc.sample(valuesStream, { seed, numRuns: 30 }))
   expect(ours.length).toBeGreaterThan(15)
   expect(
     differences(

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type Marker, markerReader } from '../../../../runner/transport/session/markers.js'
 import { runs } from '../../../support/properties.js'
@@ -25,10 +25,10 @@ function read(chunks: readonly Buffer[]): { data: string; markers: Marker[]; max
 }
 
 describe('markerReader', () => {
-  it('finds markers across any chunk boundaries', () => {
+  it('finds markers across any chunk boundaries', async () => {
     const text = `noise${beginMarker}a\u0001b\u0001${nonce.slice(0, 9)}${endMarker}tail`
     const cuts = fc.uniqueArray(fc.integer({ min: 1, max: text.length - 1 }), { maxLength: 30 })
-    fc.assert(
+    await fc.assert(
       fc.property(cuts, (at) => {
         const boundaries = [0, ...at.sort((a, b) => a - b), text.length]
         const chunks = boundaries

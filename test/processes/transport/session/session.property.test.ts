@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, describe, expect, it } from 'vitest'
 import { runs } from '../../../support/properties.js'
 import { openShell, shells } from '../../../support/shells.js'
@@ -43,14 +43,14 @@ describe.each(shells.map((shell) => ({ name: shell.join(' '), shell })))('$name'
   }
 
   it('round-trips any bytes in a variable', async () => {
-    const property = fc.asyncProperty(fc.oneof(noNul, hostile), async (value) => {
+    const property = fc.property(fc.oneof(noNul, hostile), async (value) => {
       expect(await bytesOf({ body: 'printf %s "$v"', vars: { v: value } })).toSatisfy(same(value))
     })
     await fc.assert(property, { numRuns: runs(40) })
   })
 
   it('round-trips any bytes on stdin', async () => {
-    const property = fc.asyncProperty(fc.oneof(anyBytes, hostile), async (stdin) => {
+    const property = fc.property(fc.oneof(anyBytes, hostile), async (stdin) => {
       expect(await bytesOf({ body: 'cat', stdin })).toSatisfy(same(stdin))
     })
     await fc.assert(property, { numRuns: runs(25) })

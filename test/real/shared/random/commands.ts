@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { boot, cut, fillDisk, swap } from './faults.js'
 import { writeInventory } from './inventory.js'
 import {

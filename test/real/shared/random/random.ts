@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { appendFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { isKubeadm } from '../../driver/cluster.js'
 import { serversOf } from '../advice.js'
 import { anyLine, kinds } from './commands.js'
@@ -106,17 +106,13 @@ export async function randomOperations(subject: Subject, settings = settingsOf()
     const command = anyLine(servers).map((line) => commandOf(line, steps - done))
     let [runs, count] = [0, 0]
     log(`seed ${seed}`)
-    const property = fc.asyncProperty(
-      fc.commands([command], { maxCommands, size: 'max' }),
-      async (commands) => {
-        if (runs++ <= shrinks) count = await run(commands)
-      },
-    )
-    const { failed, errorInstance } = await fc.check(property, { seed, numRuns: 1, unbiased: true })
-    if (failed)
-      throw new Error(
-        `seed ${seed}, after ${done} steps of earlier seeds: ${(errorInstance as Error).message}`,
-      )
+    const property = fc.property(fc.commands([command], { maxCommands, size: 'max' }), async (commands) => {
+      if (runs++ <= shrinks) count = await run(commands)
+    })
+    await fc.assert(property, { seed, numRuns: 1, plugins: [fc.unbiased()] }).catch((error: Error) => {
+      const { message } = (error.cause ?? error) as Error
+      throw new Error(`seed ${seed}, after ${done} steps of earlier seeds: ${message}`)
+    })
     done += count
     log(`${done} steps have passed`)
   }

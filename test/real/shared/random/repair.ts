@@ -73,7 +73,7 @@ export async function repair(model: Model, world: World): Promise<void> {
   writeInventory(world, model.wanted)
   // Without any host, there is no status.
   if (model.down.length > model.servers.length) await boot(model, world)
-  for (let end = Date.now() + patienceMs; ; ) {
+  for (let end = Date.now() + patienceMs; ;) {
     const { problems, diagnoses, hosts } = await readStatus(world)
     if (problems.length === 0 && !model.unfinished) break
     const [first] = diagnoses

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { play } from '../../../support/playbook.js'
 import { runs } from '../../../support/properties.js'
@@ -122,7 +122,7 @@ it('cached variable values match an uncached model for any sequence of tasks', a
   const everyName: Sums = new Map(names.map((name, index) => [name, [index]]))
   const plays = fc.record({ ofPlay: definitions, tasks: fc.array(task, { minLength: 10, maxLength: 30 }) })
   await fc.assert(
-    fc.asyncProperty(plays, async ({ ofPlay, tasks }) => {
+    fc.property(plays, async ({ ofPlay, tasks }) => {
       const all: Sums = new Map([...everyName, ...ofPlay])
       const text = `- hosts: web\n  gather_facts: false\n  vars: ${yamlOf(all)}\n  tasks:\n${tasks.map(taskText).join('')}`
       const files = { 'show.yaml': '- debug: { msg: "<%= total + (vars.item ?? 0) %>" }\n' }

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { EvaluationError } from '../../../../runner/expression/index.js'
 import { Secret } from '../../../../runner/secrets/secret.js'
@@ -76,7 +76,7 @@ describe('free names', () => {
     expect([...compiled!.names]).toEqual(names)
   })
 
-  it('are exactly the names that evaluation looks up', () => {
+  it('are exactly the names that evaluation looks up', async () => {
     const identifier = fc.constantFrom('p', 'q', 'r', 's')
     const text = fc.letrec<{ e: string }>((tie) => ({
       e: fc.oneof(
@@ -89,7 +89,7 @@ describe('free names', () => {
           .map(([p, x, y]) => `(({ ${p} = ${x} }) => ${p})({ ${p}: ${y} })`),
       ),
     })).e
-    fc.assert(
+    await fc.assert(
       fc.property(text, (each) => {
         const { compiled } = expression(each)
         const lookedUp = new Set<string>()

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { omit } from '../../../../runner/expression/index.js'
 import { Secret } from '../../../../runner/secrets/secret.js'
@@ -154,8 +154,8 @@ describe('values that look like code', () => {
     })
   })
 
-  it('prints any string unchanged', () => {
-    fc.assert(
+  it('prints any string unchanged', async () => {
+    await fc.assert(
       fc.property(anyText(), (value) => {
         expect(render('a: "[<%= v %>]"\nb: <%= v %>\n', { v: value })).toEqual({ a: `[${value}]`, b: value })
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { z } from 'zod'
 import { matchesGlob } from '../../../../runner/glob.js'
@@ -61,10 +61,10 @@ test('validates Ansible-style booleans, paths, strings and lists', () => {
   expect(textList.parse('a, b')).toEqual(['a', 'b'])
 })
 
-test('splitShellWords reverses joinWords', () => {
+test('splitShellWords reverses joinWords', async () => {
   const isText = (w: string) => !w.includes('\0') && Buffer.from(w, 'utf8').toString('utf8') === w
   const word = anyText().filter(isText)
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(word), (words) => {
       expect(splitShellWords(joinWords(words))).toEqual(words)
     }),

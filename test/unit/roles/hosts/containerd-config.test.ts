@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { parse } from 'smol-toml'
 import { expect, it } from 'vitest'
 import { kubeIsReadOrMissing } from '../../../../roles/cgroup_driver/functions/runtime.js'
@@ -80,14 +80,14 @@ it('keeps the types of the other values of an inline table', () => {
   )
 })
 
-it('edits every way to split the key of a setting into heading, dotted key and inline tables', () => {
+it('edits every way to split the key of a setting into heading, dotted key and inline tables', async () => {
   const paths = [
     ['containerd', 'runtimes', 'runc', 'options', 'SystemdCgroup'],
     ['cni', 'conf_dir'],
     ['registry', 'config_path'],
   ].map((path) => ['plugins', `'${cri}'`, ...path])
   const spelling = fc.tuple(fc.constantFrom(...paths), fc.nat(6), fc.array(fc.boolean(), { minLength: 7 }))
-  fc.assert(
+  await fc.assert(
     fc.property(spelling, ([path, depth, isInline]) => {
       const heading = path.slice(0, Math.min(depth, path.length - 1))
       const entry = path

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { kubeGroupedPeers } from '../../../../roles/firewall/functions/firewall.js'
 import { compact, without } from '../../../../roles/lib/host/firewall/blocks.js'
@@ -18,9 +18,9 @@ const address = (n: number) => `10.0.${n >> 8}.${n & 255}`
 const numbers = (from: number, count: number) => Array.from({ length: count }, (_, n) => from + n)
 
 describe('CIDR blocks', () => {
-  it('cover exactly the given addresses', () => {
+  it('cover exactly the given addresses', async () => {
     const addressRanges = fc.array(fc.tuple(fc.nat(400), fc.nat(100)), { maxLength: 4 })
-    fc.assert(
+    await fc.assert(
       fc.property(addressRanges, fc.nat(511), (given, removed) => {
         const wanted = new Set(given.flatMap(([from, count]) => numbers(from, count)))
         const blocks = compact([...wanted].map(address)).flatMap((block) =>
@@ -108,7 +108,7 @@ describe('the firewall of a large cluster', () => {
 describe('comparing a host with a subset of hosts is equivalent to comparing it with all', () => {
   const smallId = fc.constantFrom('a', 'b', 'c', 'd', 'e', 'f')
 
-  it('in preflight checks', () => {
+  it('in preflight checks', async () => {
     const identity = fc.record({
       node_name: smallId,
       machine_id: fc.option(smallId),
@@ -117,7 +117,7 @@ describe('comparing a host with a subset of hosts is equivalent to comparing it 
       clock_ms: fc.nat(9000),
     })
     const limits = { clock_skew_ms: 2000 }
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(identity), (given) => {
         const all = given.map((each, at) => ({ ...each, host: `h${at}` }))
         const twins = twinsOf(all)
@@ -132,13 +132,13 @@ describe('comparing a host with a subset of hosts is equivalent to comparing it 
     )
   })
 
-  it('in node network selection', () => {
+  it('in node network selection', async () => {
     const node = fc.record({
       route: fc.nat(5),
       isSecond: fc.boolean(),
       role: fc.option(fc.constant('agent'), { freq: 2 }),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(node), (given) => {
         const all = given.map(({ route, isSecond, role }, at) => {
           const interfaces = [

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { kubeRemovalDrains } from '../../../../roles/kube_node/functions/drain.js'
 import { type ClusterNode, viewCluster } from '../../../../roles/lib/cluster/cluster-view.js'
@@ -127,8 +127,8 @@ describe('a removal', () => {
     expect(asMessages(remove(nodes, names))).toEqual({ problem: expect.stringMatching(problem) })
   })
 
-  it('preserves the etcd quorum at every step', () => {
-    fc.assert(
+  it('preserves the etcd quorum at every step', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.boolean(), { minLength: 1, maxLength: 7 }),
         fc.nat(),

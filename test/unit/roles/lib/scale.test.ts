@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { ClusterNode } from '../../../../roles/lib/cluster/cluster-view.js'
 import { joinProblem } from '../../../../roles/lib/membership/joining.js'
@@ -37,9 +37,9 @@ describe('planScale', () => {
     expect(planScale({ nodes, candidates, replicas })).toMatchObject(plan)
   })
 
-  it('changes as few nodes as possible, and assigns each host one action', () => {
+  it('changes as few nodes as possible, and assigns each host one action', async () => {
     const hosts = ['a1', 'a2', 'a3', 'a4', 'a5']
-    fc.assert(
+    await fc.assert(
       fc.property(fc.subarray(hosts), fc.nat({ max: 5 }), (members, replicas) => {
         const plan = planScale({ nodes: members.map((host) => node(host)), candidates: hosts, replicas })
         const { join, leave, stay, idle } = plan

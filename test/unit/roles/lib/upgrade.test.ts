@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { refusesCgroupV1 } from '../../../../roles/lib/cluster/cgroups.js'
 import { downgradeProblems, skewProblems } from '../../../../roles/lib/cluster/version-skew.js'
@@ -117,8 +117,8 @@ describe('version skew', () => {
     .map(([minor, patch]) => `v1.${minor}.${patch}+k3s1`)
   const minor = (version: string) => Number(version.split('.')[1])
 
-  it('allows a skew of one minor version between servers, and agents up to three versions behind', () => {
-    fc.assert(
+  it('allows a skew of one minor version between servers, and agents up to three versions behind', async () => {
+    await fc.assert(
       fc.property(release, release, fc.boolean(), (to, others, server) => {
         const minorSkew = minor(others) - minor(to)
         const newer =

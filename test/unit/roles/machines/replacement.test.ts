@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
   chooseSuccessors,
@@ -57,8 +57,8 @@ describe('the successors', () => {
     expect(chooseSuccessors(pool, [node('n2', { ready: false }), node('n3')])).toEqual(['n3', 'n2'])
   })
 
-  it('fill the pool after any interruption, without removing a node', () => {
-    fc.assert(
+  it('fill the pool after any interruption, without removing a node', async () => {
+    await fc.assert(
       fc.property(fc.subarray(web), (members) => {
         const nodes = members.map((host) => node(host))
         const { join, leave, stay, idle } = planJoins(

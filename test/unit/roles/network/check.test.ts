@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { checkedNodes, pairsOf, unreadyNotes } from '../../../../roles/lib/status/network/pairs.js'
 import { resultOf } from '../../../../roles/lib/status/network/result.js'
@@ -41,8 +41,8 @@ it('a pod without an address on a node outside the run is no failure', () => {
   })
 })
 
-it('each of at most 50 nodes sends and receives', () => {
-  fc.assert(
+it('each of at most 50 nodes sends and receives', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 2, max: 400 }), (count) => {
       const hosts = Array.from({ length: count }, (_, at) => `a${at}`)
       const checked = checkedNodes(

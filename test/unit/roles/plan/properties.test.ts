@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it, vi } from 'vitest'
 import { dueOf } from '../../../../roles/lib/k3s/service/change.js'
 import type { Installation } from '../../../../roles/lib/ownership/k3s/read.js'
@@ -75,7 +75,7 @@ function build(given: Seed) {
 
 type Case = ReturnType<typeof build>
 const isServer = ({ name }: { name: string }) => name.startsWith('s')
-const cases = fc.sample(seed, runs(10_000)).map(build)
+const cases = (await fc.sample(seed, { numRuns: runs(10_000) })).map(build)
 
 /** Checks each accepted plan that the rule applies to. At least 500 must, so that a plan that refuses everything fails. */
 function forAccepted(applies: (each: Case) => boolean, holds: (each: Case) => boolean): void {

@@ -14,7 +14,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }))
 describe('the ssh2 login patch', () => {
   it('runs against the ssh2 version that it was written for', () => {
     const { version } = createRequire(import.meta.url)('ssh2/package.json') as { version: string }
-    expect(version).toBe('1.17.0')
+    expect(version).toBe('2.0.0')
   })
 
   it.each([

@@ -213,7 +213,7 @@ describe('ssh_config', () => {
     ['KnownHostsCommand /bin/keys\n', /:1: knownhostscommand is not supported/],
     ['ProxyUseFdpass yes\nProxyCommand nc -F %h %p\n', /:1: proxyusefdpass is not supported/],
     ['CanonicalizeHostname yes\nCanonicalDomains example.com\n', /:1: canonicalizehostname is not/],
-    ['KexAlgorithms mlkem768x25519-sha256\n', /no algorithm of kexalgorithms mlkem/],
+    ['KexAlgorithms sntrup761x25519-sha512\n', /no algorithm of kexalgorithms sntrup/],
     ['Ciphers -*\n', /no algorithm of ciphers/],
   ])('rejects %j', (config, message) => {
     expect(() => resolve(config)).toThrow(message)
