@@ -27,6 +27,7 @@ done`,
 /**
  * The options come on stdin, because the URL has the signature. The last line of the output is the status.
  * AppArmor may confine curl to a few directories, so a file is written through a pipe, and then loses that line.
+ * The status is copied first: busybox's tail lends the file's page to a pipe, and truncating the file zeroes it there.
  */
 const curlScript = shellScript(
   'k3s-bucket-curl',
@@ -43,8 +44,8 @@ END
 if [ "$output" = - ]; then request "$@"; exit; fi
 failed=$({ { request "$@" || echo yes >&4; } | cat >"$output" || echo yes >&4; } 4>&1)
 [ -z "$failed" ] || exit 1
-tail -c 4 -- "$output"
-dd if=/dev/null "of=$output" bs=1 "seek=$(($(wc -c <"$output") - 4))" 2>/dev/null`,
+status=$(tail -c 3 -- "$output")
+dd if=/dev/null "of=$output" bs=1 "seek=$(($(wc -c <"$output") - 4))" 2>/dev/null && printf %s "$status"`,
 )
 
 const bodyScript = shellScript('k3s-bucket-body', 'probe', ['path'], 'head -c 4096 -- "$path"')
