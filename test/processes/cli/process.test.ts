@@ -138,6 +138,15 @@ function dirWithLargeFile(): string {
   return dir
 }
 
+it('refuses an older Node.js before it reads anything', async () => {
+  const older = `data:text/javascript,Object.defineProperty(process.versions, 'node', { value: '24.1.0' })`
+  const words = ['--import', older, await program(), 'missing.yaml']
+  expect(spawnSync(process.execPath, words, { encoding: 'utf8' })).toMatchObject({
+    status: 1,
+    stderr: expect.stringMatching(/^error: tsplay needs Node\.js 26 or newer, but .*\n$/),
+  })
+})
+
 it('runs under a uid without a passwd entry, and without HOME', async ({ skip }) => {
   const unknownUserFlags = ['--user', '--map-user=54321']
   skip(spawnSync('unshare', [...unknownUserFlags, 'true']).status !== 0, 'no user namespaces')
