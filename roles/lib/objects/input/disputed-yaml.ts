@@ -46,6 +46,8 @@ export function scalarProblem(
   if (/^[|>]/.test(written)) return blockProblem(written, value)
   if (isKey && !/\? +$/.test(before) && (written.includes('\n') || /^[ \t]*(#.*)?\n\s*:/.test(after)))
     return 'Helm needs a key on one line, with its colon'
+  if (isKey && isInBrackets && /[,[{]\s*[!&][^\s,]*[ \t]*(#.*)?\n\s*$/.test(before))
+    return 'Helm needs a key on one line, with its tag or anchor'
   if (/^["']/.test(written)) return written.startsWith('"') ? quotedProblem(written) : undefined
   if (/\n\t/.test(written + /^\s*/.exec(after)![0]) && !/^\s*\{/.test(text))
     return 'a tab cannot indent the next line: write spaces'

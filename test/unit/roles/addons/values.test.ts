@@ -37,6 +37,10 @@ it.each([
   expect(parse).toThrow(advice)
 })
 
+it('refuses a key in brackets whose tag is on the line before', () => {
+  expect(() => parseValuesFile('v.yaml', '{ a: 1, !!str\n  b: 2 }')).toThrow(/^v\.yaml:2:.*one line/)
+})
+
 it('refuses a later document that is not a mapping', () => {
   expect(() => parseValuesFile('v.yaml', 'a: 1\n---\n- b')).toThrow('v.yaml:3:1: values must be a mapping')
 })
