@@ -5,13 +5,18 @@
   set_fact: { tsplay_step: <%= kubeStepName(kube_turn) %> }
   when: kube_turn.action !== 'none'
 
-- name: Save the files for a rollback
-  include_tasks: save.yaml
-  when: kube_saves
-
 - name: Change the node
   block:
-    - name: Check the quorum, run the first hook, and cordon or drain the node
+    # Before the first write, so that a refusal leaves nothing on the host.
+    - name: Check the free space and the quorum
+      include_tasks: may-stop.yaml
+      when: kube_turn.stops !== null
+
+    - name: Save the files for a rollback
+      include_tasks: save.yaml
+      when: kube_saves
+
+    - name: Run the first hook, and cordon or drain the node
       include_tasks: vacate.yaml
       when: kube_turn.stops !== null
 

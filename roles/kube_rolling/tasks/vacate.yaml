@@ -1,10 +1,3 @@
-# A node that runs with a full disk would not start again.
-- name: Check the free space
-  kube_space: { needs: [{ path: <%= kube_paths.config %> }, { path: <%= kube_data_dir %> }] }
-
-- include_role: { name: kube_cluster, tasks_from: steps/quorum }
-  when: kube_turn.quorum
-
 - include_role: { name: kube_node, tasks_from: before }
   vars: { cluster_node_action: <%= kube_turn.hook %> }
   when: cluster_before_node !== null
