@@ -116,7 +116,9 @@ export function refusals(): void {
       `printf '#!/bin/sh\\necho; echo disk 9000 9000 0 100%% /' >${df}; chmod +x ${df}`,
       `rm ${df}`,
     )
-    expectStop(await harmlessRun('certificates', { vars: { rotate: true } }), 'vacate.yaml')
+    expectStop(await harmlessRun('certificates', { vars: { rotate: true } }), 'may-stop.yaml')
+    expectStop(await harmlessRun('cluster', { vars: { extra_server_args: '--debug' } }), 'may-stop.yaml')
+    expect(await sh('server-1', 'ls -A /etc/rancher/k3s')).not.toContain('checkpoint')
     expectStop(await harmlessRun('backup', { vars: { backup_dir: backups } }), 'k3s_backup/tasks/main.yaml')
     expectStop(await harmlessRun('upgrade', { vars: next }), 'k3s_upgrade/tasks/main.yaml')
   })

@@ -145,7 +145,7 @@ const kubeadmCases: readonly Case[] = [
   },
   {
     title: 'a restart while etcd does not respond',
-    tasks: 'kube_rolling/vacate',
+    tasks: 'kube_rolling/may-stop',
     guard: 'kubeadm_cluster/tasks/quorum.yaml',
     vars: { kube_turn: { quorum: true, cordon: null, drain: false }, kubeadm_quorum_host: 'server-2' },
   },
