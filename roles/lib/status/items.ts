@@ -62,9 +62,10 @@ export function nodeOf({ metadata, spec, status }: ClusterItem, { voters, zones,
   return {
     name: metadata.name,
     addresses: (status?.addresses ?? []).map(({ address }) => address),
-    internal: (status?.addresses ?? []).flatMap(({ address, type }) =>
-      type === 'InternalIP' ? address : [],
-    ),
+    // k3s sets the annotation at its start. The status follows up to a minute later, also after a restore.
+    internal:
+      metadata.annotations?.['k3s.io/internal-ip']?.split(',') ??
+      (status?.addresses ?? []).flatMap(({ address, type }) => (type === 'InternalIP' ? address : [])),
     diskPressure: condition('DiskPressure') === 'True',
     unchecked: metadata.labels?.[uncheckedLabel] !== undefined,
     lacks: metadata.labels?.[skippedLabel] ?? null,
