@@ -17,6 +17,17 @@ test.each([
   expect(addressesInProc(address, little)).toEqual(expected)
 })
 
+let nextPort = 20_000 + (process.pid % 10_000)
+
+/** Takes a port below the ephemeral range. Another process may have the same ephemeral port on another address, and the module would count it. */
+async function listenOn(address: string): Promise<Server> {
+  const server = createServer().listen(nextPort++, address)
+  return once(server, 'listening').then(
+    () => server,
+    (error) => (error.code === 'EADDRINUSE' ? listenOn(address) : Promise.reject(error)),
+  )
+}
+
 /** Opens real connections to servers in this process, which the module finds in /proc/net/tcp and tcp6. */
 describe.each(shells())('connections seen by $name', ({ argv, env, close }) => {
   const servers: Server[] = []
@@ -29,8 +40,7 @@ describe.each(shells())('connections seen by $name', ({ argv, env, close }) => {
       ['mapped', '::', '127.0.0.1'],
       ['idle', '127.0.0.1', ''],
     ] as const) {
-      const server = createServer().listen(0, listen)
-      await once(server, 'listening')
+      const server = await listenOn(listen)
       servers.push(server)
       port[name] = (server.address() as AddressInfo).port
       if (from === '') continue
