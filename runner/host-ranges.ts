@@ -48,9 +48,7 @@ export function hostRanges(names: readonly string[]): string[] {
   for (const name of names) {
     const [, before = name, number = '', after = ''] = /^(.*?)(\d+)(\D*)$/s.exec(name) ?? []
     const key = JSON.stringify([before, after, number === ''])
-    const family = families.get(key) ?? { before, after, numbers: [] }
-    family.numbers.push(number)
-    families.set(key, family)
+    families.getOrInsert(key, { before, after, numbers: [] }).numbers.push(number)
   }
   return [...families.values()].flatMap(({ before, after, numbers }) =>
     runs(numbers).map(([first, last]) =>

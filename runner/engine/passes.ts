@@ -41,8 +41,7 @@ export function beginPass(run: Run, { vars = {} }: Pass): Run {
 /** Gives the counts and the failures of a pass to its run. */
 export function endPass(run: Run, pass: Run): void {
   for (const [name, host] of pass.hosts) {
-    if (!run.hosts.has(name)) run.hosts.set(name, createHostRun(name))
-    updateHost(run.hosts.get(name)!, { stats: host.stats })
+    updateHost(run.hosts.getOrInsertComputed(name, createHostRun), { stats: host.stats })
     if (isRemoved(host)) setState(run.hosts.get(name)!, host.state)
   }
 }

@@ -33,7 +33,7 @@ export function createLiveInventory(loaded: LoadedInventory, hosts: Map<string, 
   const applyChange = (change: (report: (diagnostic: Diagnostic) => void) => LoadedInventory): void => {
     current = throwOnErrors(change)
     hasChanged = true
-    for (const name of current.hosts.keys()) if (!hosts.has(name)) hosts.set(name, createHostRun(name))
+    for (const name of current.hosts.keys()) hosts.getOrInsertComputed(name, createHostRun)
   }
   return {
     get current() {

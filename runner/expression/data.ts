@@ -78,10 +78,7 @@ export function isLazy(value: unknown): boolean {
 export function reveal(value: unknown): unknown {
   if (value instanceof Secret) return value.reveal()
   if (!hasSecret(value)) return value
-  const data = value as object
-  const plain = revealed.get(data) ?? revealInside(data)
-  revealed.set(data, plain)
-  return plain
+  return revealed.getOrInsertComputed(value as object, revealInside)
 }
 
 function revealInside(value: object): object {

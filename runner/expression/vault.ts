@@ -18,8 +18,9 @@ export function vaultedFiles(files: Files, keyring: Keyring): Files {
   const decryptedFiles = new WeakMap<SourceFile, SourceFile>()
   const open = (path: string, text: string): Buffer => openVault(path, text, keyring)
   const openSops = (file: SourceFile): SourceFile => {
-    const plaintext = decryptedFiles.get(file) ?? decryptedSource(file.path, decryptSops(file), keyring)
-    decryptedFiles.set(file, plaintext)
+    const plaintext = decryptedFiles.getOrInsertComputed(file, () =>
+      decryptedSource(file.path, decryptSops(file), keyring),
+    )
     if (isJinja(file)) markJinja(plaintext)
     return plaintext
   }
@@ -32,9 +33,9 @@ export function vaultedFiles(files: Files, keyring: Keyring): Files {
       keyrings.set(file, keyring)
       return file
     }
-    const plaintext = decryptedFiles.get(file) ?? decryptedSource(path, open(path, file.text), keyring)
-    decryptedFiles.set(file, plaintext)
-    return plaintext
+    return decryptedFiles.getOrInsertComputed(file, () =>
+      decryptedSource(path, open(path, file.text), keyring),
+    )
   }
   const read = (path: string): SourceFile | undefined => {
     const file = readPlaintext(path)

@@ -59,12 +59,7 @@ export function createDraft(): Draft {
 }
 
 export function groupOf(draft: Draft, name: string, span?: Span): DraftGroup {
-  const known = draft.groups.get(name)
-  if (known) {
-    known.span ??= span
-    return known
-  }
-  const group: DraftGroup = {
+  const group = draft.groups.getOrInsertComputed(name, () => ({
     name,
     parents: new Set(),
     children: new Set(),
@@ -72,8 +67,8 @@ export function groupOf(draft: Draft, name: string, span?: Span): DraftGroup {
     vars: new Map(),
     priority: 1,
     span,
-  }
-  draft.groups.set(name, group)
+  }))
+  group.span ??= span
   return group
 }
 
@@ -83,8 +78,7 @@ export function addChild(draft: Draft, parent: string, child: string, span?: Spa
 }
 
 export function addHost(draft: Draft, group: string, name: string): DraftHost {
-  const host = draft.hosts.get(name) ?? { name, groups: new Set(), vars: new Map() }
-  draft.hosts.set(name, host)
+  const host = draft.hosts.getOrInsertComputed(name, () => ({ name, groups: new Set(), vars: new Map() }))
   host.groups.add(group)
   groupOf(draft, group).hosts.add(name)
   return host
@@ -163,8 +157,7 @@ function depthsOf({ groups }: Draft): Map<string, number> {
   const pendingParents = new Map([...groups].map(([name, { parents }]) => [name, parents.size]))
   const ready = [...groups.keys()].filter((name) => pendingParents.get(name) === 0)
   for (const name of ready) {
-    const depth = depths.get(name) ?? 0
-    depths.set(name, depth)
+    const depth = depths.getOrInsert(name, 0)
     for (const child of groups.get(name)?.children ?? []) {
       depths.set(child, Math.max(depths.get(child) ?? 0, depth + 1))
       pendingParents.set(child, pendingParents.get(child)! - 1)

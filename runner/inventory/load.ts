@@ -79,15 +79,17 @@ function assemble(
   const views = new Map<string, Inventory>()
   const beside: LoadedInventory['beside'] = (wanted = first) => {
     const chosen = wanted === 'all' ? [...playbookVars.keys()] : wanted.filter((dir) => playbookVars.has(dir))
-    const key = chosen.join('\0')
-    if (!views.has(key)) {
+    return views.getOrInsertComputed(chosen.join('\0'), () => {
       const folders = [...inventoryVars, ...chosen.map((dir) => playbookVars.get(dir)!), ...pluginVars]
-      views.set(
-        key,
-        createInventory(hosts, groups, folders, resolve(dirs[0] ?? '.'), draft.origins, options.precedence),
+      return createInventory(
+        hosts,
+        groups,
+        folders,
+        resolve(dirs[0] ?? '.'),
+        draft.origins,
+        options.precedence,
       )
-    }
-    return views.get(key)!
+    })
   }
   return {
     ...beside(first),

@@ -66,9 +66,7 @@ export function translateTerraform(json: Json): { answer: Json } | { problems: r
 }
 
 function groupOf(name: string, { groups }: ParsedInventory): Group {
-  const group = groups.get(name) ?? { hosts: [], children: [], vars: {} }
-  groups.set(name, group)
-  return group
+  return groups.getOrInsert(name, { hosts: [], children: [], vars: {} })
 }
 
 /** Returns a value as a map. Terraform uses null for an omitted value, so null becomes an empty map. */

@@ -28,13 +28,7 @@ export function createInventory(
 
 function cached<T>(compute: (name: string) => T): (name: string) => T {
   const values = new Map<string, T>()
-  return (name) => {
-    const known = values.get(name)
-    if (known !== undefined) return known
-    const value = compute(name)
-    values.set(name, value)
-    return value
-  }
+  return (name) => values.getOrInsertComputed(name, compute)
 }
 
 /** Returns a group's hosts in Ansible's order: its own first, then those of its descendants, breadth-first. */

@@ -70,10 +70,7 @@ function cacheFileLookups(files: Files): { readonly files: Files; stopCaching():
       return result
     }
   const texts = new Map<string, ReturnType<Files['read']>>()
-  const read: Files['read'] = (path) => {
-    if (!texts.has(path)) texts.set(path, files.read(path))
-    return texts.get(path)
-  }
+  const read: Files['read'] = (path) => texts.getOrInsertComputed(path, () => files.read(path))
   return {
     files: { ...files, read, isFile: cached('isFile'), isDirectory: cached('isDirectory') },
     stopCaching() {

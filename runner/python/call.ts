@@ -84,8 +84,7 @@ export async function callModule(
   })
   const key = JSON.stringify([host.name, host.user, path])
   const run = async (): Promise<Completed> => {
-    const sent = state.sent.get(key) ?? uploadArchive(host, packed)
-    state.sent.set(key, sent)
+    const sent = state.sent.getOrInsertComputed(key, () => uploadArchive(host, packed))
     sent.catch(() => state.sent.delete(key))
     return host.run(runScript({ ...values, archive: await sent }, { stdin }))
   }
@@ -108,8 +107,9 @@ const hasMarker = ({ stdout }: Completed, text: string): boolean =>
 
 function prepare({ ansible, name, path }: PythonModule['python'], known: Map<string, PackedModule>) {
   try {
-    const packed = known.get(path) ?? ansible.request<PackedModule>('pack_module', { name, path })
-    known.set(path, packed)
+    const packed = known.getOrInsertComputed(path, () =>
+      ansible.request<PackedModule>('pack_module', { name, path }),
+    )
     return { packed, installation: ansible.installation }
   } catch (error) {
     if (!(error instanceof PluginError)) throw error

@@ -131,9 +131,9 @@ export class PythonModules {
   #lookUp(name: string, { collections, role }: ModuleSearchContext, withOptions: boolean): ModuleLookup {
     const request = { name, collections, role: role ?? null, with_options: withOptions }
     const key = JSON.stringify([request, this.ansible.generation])
-    const found = this.#found.get(key) ?? this.ansible.request<ModuleLookup>('find_module', request)
-    this.#found.set(key, found)
-    return found
+    return this.#found.getOrInsertComputed(key, () =>
+      this.ansible.request<ModuleLookup>('find_module', request),
+    )
   }
 }
 

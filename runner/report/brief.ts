@@ -157,8 +157,7 @@ export function createBriefReporter({
   }
 
   const collect = (task: TaskInfo, result: HostTaskResult): void => {
-    if (!results.has(task.id)) results.set(task.id, { task, all: [] })
-    results.get(task.id)!.all.push(result)
+    results.getOrInsert(task.id, { task, all: [] }).all.push(result)
     isRefused ||= stops(result) && result.status === 'failed' && !result.rescued && isForeseen(result)
     if (stops(result)) failureTimer ??= setTimeout(printFailures, 5000)
   }

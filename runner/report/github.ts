@@ -29,9 +29,9 @@ export function createGithubReporter(inner: Reporter, options: GithubOptions): R
     if (!isFailure(result) || result.ignored || result.rescued) return
     const message = result.items.find((item) => item.message !== undefined)?.message ?? result.status
     const key = `${task.id} ${task.at}`
-    const failure = failures.get(key) ?? { task, message: oneLine(message), hosts: [] }
-    failure.hosts.push(result.host)
-    failures.set(key, failure)
+    failures
+      .getOrInsertComputed(key, () => ({ task, message: oneLine(message), hosts: [] }))
+      .hosts.push(result.host)
   }
   return {
     ...inner,

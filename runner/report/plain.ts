@@ -51,7 +51,7 @@ export function createPlainReporter(options: PlainOptions): Reporter {
       printLine(`\n${paint('bold', `▶ ${sanitize(event.play)}`)}  ${hostCount(event.hosts)}`),
     batch_started: (event) =>
       printLine(`  batch ${event.index} of ${event.of}: ${hostList(event.hosts, asWords)}`),
-    host_finished: ({ task, result }) => addTo(results, task.id, result),
+    host_finished: ({ task, result }) => results.getOrInsert(task.id, []).push(result),
     task_finished: ({ task }) => finish(task),
     play_finished: printUnchangedCount,
     retrying: ({ host, left, message }) =>
@@ -86,10 +86,4 @@ function counts(results: readonly HostTaskResult[]): string {
   const longest = Math.max(...results.map((result) => result.durationMs))
   const parts = [...groups].map(([status, group]) => `${status}=${group.length}`)
   return `${parts.join(' ')}${longest >= 1000 ? `  ${seconds(longest)}` : ''}`
-}
-
-function addTo<K>(lists: Map<K, HostTaskResult[]>, key: K, result: HostTaskResult): void {
-  const list = lists.get(key)
-  if (list) list.push(result)
-  else lists.set(key, [result])
 }

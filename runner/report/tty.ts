@@ -92,13 +92,12 @@ export function createTtyReporter(options: TtyOptions): Reporter {
 
   const onHostFinished = (task: TaskInfo, result: HostTaskResult): void => {
     if (!play) return
-    const view = play.tasks.get(task.id) ?? {
+    const view = play.tasks.getOrInsertComputed(task.id, () => ({
       task,
       results: [],
       reported: new Set(),
       failureTimer: undefined,
-    }
-    play.tasks.set(task.id, view)
+    }))
     play.pendingHosts.delete(result.host)
     view.results.push(result)
     if (!isFailure(result)) return

@@ -37,9 +37,9 @@ export function createDecryption(keyring: Keyring): Decryption {
   const ofModules = new WeakSet<object>()
   return {
     open(name, text) {
-      const content =
-        opened.get(text) ?? (isVaulted(text) ? openVault(name, text, keyring) : openSops(name, text))
-      opened.set(text, content)
+      const content = opened.getOrInsertComputed(text, () =>
+        isVaulted(text) ? openVault(name, text, keyring) : openSops(name, text),
+      )
       if (!isUtf8(content)) throw new Error(`${name}: the decrypted content is not UTF-8 text`)
       return new TextDecoder().decode(content)
     },

@@ -15,11 +15,8 @@ export function reportingMemo<K extends object, R>(
   ownerOf: (key: K) => object,
 ): (key: K, report: Report, work: (report: Report) => R) => R {
   const owners = new WeakMap<object, MemoTable<K, R>>()
-  const tableFor = (owner: object): MemoTable<K, R> => {
-    const known = owners.get(owner) ?? { results: new Map(), reports: new Map() }
-    owners.set(owner, known)
-    return known
-  }
+  const tableFor = (owner: object): MemoTable<K, R> =>
+    owners.getOrInsertComputed(owner, () => ({ results: new Map(), reports: new Map() }))
   return (key, report, work) => {
     const { results, reports } = tableFor(ownerOf(key))
     if (results.has(key)) {

@@ -20,9 +20,7 @@ const stacks = new WeakMap<readonly Layer[], Stack>()
 
 /** Returns the cached stack for a list of layers. Caching is safe because neither the list nor its layers ever change. */
 export function stackOf(layers: readonly Layer[]): Stack {
-  const stack = stacks.get(layers) ?? newStack(layers)
-  stacks.set(layers, stack)
-  return stack
+  return stacks.getOrInsertComputed(layers, newStack)
 }
 
 /** Creates an uncached stack, for layers that are used only once. */

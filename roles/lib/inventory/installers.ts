@@ -36,8 +36,7 @@ export function installerFindings({ settings, run, isKubespray, distribution }: 
     if (!entry || run.ownNames.has(name) || (run.userReads(name) && !partlyUsed.includes(name))) continue
     if (entry.harmless.length > 0 && entry.harmless.includes(String(setting.value).replace(/^null$/, '')))
       continue
-    const group = found.get(entry.instead) ?? { first: setting, names: new Set() }
-    found.set(entry.instead, group)
+    const group = found.getOrInsertComputed(entry.instead, () => ({ first: setting, names: new Set() }))
     group.names.add(name)
   }
   return [...found].map(([instead, { first, names }]) =>

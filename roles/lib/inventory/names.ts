@@ -63,8 +63,7 @@ export function nameFindings(cluster: Cluster): Finding[] {
   }
   return cluster.settings.flatMap((setting) => {
     const { name } = setting
-    if (!problems.has(name)) problems.set(name, problemOf(name))
-    const problem = problems.get(name)
+    const problem = problems.getOrInsertComputed(name, problemOf)
     // `-e` overrides internal variables too.
     return problem && !(setting.isExtra && run.isInternal(name)) ? [noEffect(setting, ...problem)] : []
   })

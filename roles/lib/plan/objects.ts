@@ -48,11 +48,7 @@ function groupOf(objects: readonly PlannedObject[], isKnown: boolean): OutlineCh
 
 /** @param isKnown whether the objects were compared with the cluster */
 export function objectChanges(objects: readonly PlannedObject[], isKnown: boolean): OutlineChange[] {
-  const groups = new Map<unknown, PlannedObject[]>()
-  for (const object of objects) {
-    const key = (!object.chart && object.source) || object
-    if (!groups.get(key)?.push(object)) groups.set(key, [object])
-  }
+  const groups = Map.groupBy(objects, (object) => (!object.chart && object.source) || object)
   return [...groups.values()].flatMap((group) =>
     group.length <= maxListed ? group.map((object) => changeOf(object, isKnown)) : groupOf(group, isKnown),
   )

@@ -70,6 +70,6 @@ export function sharedSettings(
     counts.get(keyOf(text))! > maxValues ? `${keyOf(text)} differs between the hosts` : text
   const hostsOf = new Map<string, string[]>()
   for (const [host, texts] of lines)
-    for (const text of texts.map(folded)) if (!hostsOf.get(text)?.push(host)) hostsOf.set(text, [host])
+    for (const text of texts.map(folded)) hostsOf.getOrInsert(text, []).push(host)
   return [...hostsOf].map(([text, hosts]) => ({ action: 'create', text, hosts }))
 }

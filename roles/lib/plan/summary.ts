@@ -67,13 +67,11 @@ function merge<T extends { readonly nodes: readonly string[] }>(
   all: readonly T[],
   keyOf: (entry: T) => unknown[],
 ): T[] {
-  const merged = new Map<string, { first: T; nodes: Set<string> }>()
-  for (const entry of all) {
-    const key = JSON.stringify(keyOf(entry))
-    if (!merged.has(key)) merged.set(key, { first: entry, nodes: new Set() })
-    for (const node of entry.nodes) merged.get(key)!.nodes.add(node)
-  }
-  return [...merged.values()].map(({ first, nodes }) => ({ ...first, nodes: [...nodes] }))
+  const groups = Map.groupBy(all, (entry) => JSON.stringify(keyOf(entry)))
+  return [...groups.values()].map((same) => ({
+    ...same[0]!,
+    nodes: [...new Set(same.flatMap(({ nodes }) => nodes))],
+  }))
 }
 
 function entryOf({ host, node, action, change }: Turn): Omit<Recorded, 'time' | 'batch'> {

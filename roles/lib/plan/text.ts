@@ -30,13 +30,10 @@ export const nodeSettingText = (setting: Setting): string =>
   settingText(setting.name === 'release' ? { ...setting, name: 'version' } : setting)
 
 function settingLines({ settings }: Summary): string[] {
-  const byNodes = new Map<string, { title: string; lines: string[] }>()
-  for (const setting of settings) {
-    const key = setting.nodes.join(' ')
-    if (!byNodes.has(key)) byNodes.set(key, { title: `Settings of ${nodeList(setting.nodes)}`, lines: [] })
-    byNodes.get(key)!.lines.push(`  ${nodeSettingText(setting)}`)
-  }
-  return [...byNodes.values()].flatMap(({ title, lines }) => [title, ...lines])
+  return [...Map.groupBy(settings, ({ nodes }) => nodes.join(' ')).values()].flatMap((same) => [
+    `Settings of ${nodeList(same[0]!.nodes)}`,
+    ...same.map((setting) => `  ${nodeSettingText(setting)}`),
+  ])
 }
 
 /** Consecutive steps that differ only in their nodes. */

@@ -41,8 +41,7 @@ export class TaskMerger {
 
   handle(shard: number, event: TaskEvent): void {
     const cursor = this.cursors.get(shard)!
-    const open = cursor.open.get(event.task.id) ?? []
-    cursor.open.set(event.task.id, open)
+    const open = cursor.open.getOrInsert(event.task.id, [])
     if (event.type === 'task_started' || open.length === 0) open.push(this.start(shard, cursor, event.task))
     if (event.type === 'task_finished') {
       const entry = open.shift()!
@@ -63,16 +62,15 @@ export class TaskMerger {
     const count = (cursor.counts.get(taskKey) ?? 0) + 1
     cursor.counts.set(taskKey, count)
     const key = `${taskKey} ${count}`
-    const entry: Entry = this.unfinished.get(key) ?? {
+    const entry: Entry = this.unfinished.getOrInsertComputed(key, () => ({
       key,
       task: { ...task, id: this.nextId() },
       predecessors: new Set(),
       reachedBy: new Set(),
       running: new Set(),
-    }
+    }))
     const { last } = cursor
     cursor.last = entry
-    this.unfinished.set(key, entry)
     entry.running.add(shard)
     if (last) {
       entry.predecessors.add(last)

@@ -50,14 +50,13 @@ export class RunMerger implements ShardListener {
     for (const [index, hosts] of plays.entries())
       for (const host of hosts) {
         const shard = shardOf(host, count)
-        const run = this.runs.get(shard) ?? {
+        const run = this.runs.getOrInsert(shard, {
           hosts: [],
           plays: [],
           queue: [],
           hasStarted: false,
           isFinished: false,
-        }
-        this.runs.set(shard, run)
+        })
         run.plays[index] = true
         if (!this.fallbackStats.has(host)) run.hosts.push(host)
         this.fallbackStats.set(host, emptyStats())

@@ -148,11 +148,8 @@ export function describeProject(
   cwd: string,
 ): string {
   const shown = (path: string): string => (isBelow(path, cwd) ? relative(cwd, path) || '.' : path)
-  const byDir = new Map<string, string[]>()
-  for (const { path } of files
-    .filter(({ content }) => content)
-    .toSorted((a, b) => (a.path < b.path ? -1 : 1)))
-    (byDir.get(dirname(path)) ?? byDir.set(dirname(path), []).get(dirname(path))!).push(path)
+  const sent = files.filter(({ content }) => content).map(({ path }) => path)
+  const byDir = Map.groupBy(sent.sort(), dirname)
   const lines = [
     ...[...byDir].map(([dir, paths]) =>
       paths.length > maxListed ? `${shown(dir)}/: ${paths.length} files` : paths.map(shown).join(' '),

@@ -51,11 +51,7 @@ export function createQueryHost(): QueryHost {
 function createIdAssigner(): (object: object) => number {
   const numbers = new WeakMap<object, number>()
   let last = 0
-  return (object) => {
-    const number = numbers.get(object) ?? ++last
-    numbers.set(object, number)
-    return number
-  }
+  return (object) => numbers.getOrInsertComputed(object, () => ++last)
 }
 
 function runGroup(group: Group, batch: BatchedQuery, run: Run): void {

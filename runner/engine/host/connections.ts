@@ -85,9 +85,7 @@ export function createConnections(
   return {
     get(target) {
       const key = keyOf(target)
-      const entry = current.get(key) ?? open(target)
-      current.set(key, entry)
-      return entry.connection
+      return current.getOrInsertComputed(key, () => open(target)).connection
     },
     async replace(target, lost) {
       const key = keyOf(target)

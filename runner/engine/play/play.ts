@@ -27,7 +27,7 @@ export function playHosts(run: Run, play: Play, onAbsent: Report = () => undefin
     limit: run.options.limit,
     onUnknown: hasOptionalGroups(play) ? onAbsent : undefined,
   }).filter((name) => !skipped.has(name))
-  for (const name of names) if (!run.hosts.has(name)) run.hosts.set(name, createHostRun(name))
+  for (const name of names) run.hosts.getOrInsertComputed(name, createHostRun)
   return sortHosts(names, play.order)
 }
 

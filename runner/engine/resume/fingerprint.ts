@@ -9,12 +9,10 @@ const layers = new WeakMap<Layer['vars'], string>()
 
 /** Returns a short hash of a task's source, its inherited keywords and its variables. */
 export function fingerprintOf(task: Task, play: Play): string {
-  const known = tasks.get(task) ?? new WeakMap<Play, string>()
-  tasks.set(task, known)
-  const found =
-    known.get(play) ?? digest([textOfTask(task), textOfLayers(play.layers), textOfLayers(task.layers)])
-  known.set(play, found)
-  return found
+  const known = tasks.getOrInsertComputed(task, () => new WeakMap<Play, string>())
+  return known.getOrInsertComputed(play, () =>
+    digest([textOfTask(task), textOfLayers(play.layers), textOfLayers(task.layers)]),
+  )
 }
 
 /** Returns a short hash of all hosts, groups and their variables. */
@@ -50,18 +48,14 @@ function textOfKeyword(value: Keywords[keyof Keywords] | string | Compiled): str
 const lists = new WeakMap<readonly Layer[], string>()
 
 function textOfLayers(all: readonly Layer[]): string {
-  const known = lists.get(all) ?? all.map(textOfLayer).join()
-  lists.set(all, known)
-  return known
+  return lists.getOrInsertComputed(all, () => all.map(textOfLayer).join())
 }
 
 /** Hashes the source text of a layer's variables, so encrypted values are never decrypted. */
 function textOfLayer({ vars }: Layer): string {
-  const known = layers.get(vars)
-  if (known !== undefined) return known
-  const text = digest([...vars].map(([name, { value }]) => `${name}=${textOf(value)}`))
-  layers.set(vars, text)
-  return text
+  return layers.getOrInsertComputed(vars, () =>
+    digest([...vars].map(([name, { value }]) => `${name}=${textOf(value)}`)),
+  )
 }
 
 function textOf({ span, constant }: Compiled): string {

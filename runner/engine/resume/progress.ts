@@ -33,11 +33,7 @@ export function createProgress(
 ): Progress {
   /** The step paths of each host's recorded tasks. */
   const paths = new Map<string, (readonly number[])[]>()
-  const pathsOf = (host: string): (readonly number[])[] => {
-    const found = paths.get(host) ?? []
-    paths.set(host, found)
-    return found
-  }
+  const pathsOf = (host: string): (readonly number[])[] => paths.getOrInsert(host, [])
   const recordOf = (host: string): HostRecord => previousRecords.get(host) ?? emptyRecord()
   const isBehind = (host: string): boolean => pathsOf(host).length < recordOf(host).done.length
   let lastVars: StepRecord['vars']

@@ -49,8 +49,7 @@ export function readRecords(lines: readonly ProgressLine[]): Map<string, HostRec
   const hosts = new Map<string, HostRecord>()
   let vars: StepRecord['vars']
   for (const line of lines) {
-    const record = hosts.get(line.host) ?? emptyRecord()
-    hosts.set(line.host, record)
+    const record = hosts.getOrInsertComputed(line.host, emptyRecord)
     if (line.type === 'begun') record.doubtful.add(line.task)
     else if (line.type === 'back') truncateRecord(record, line.keep)
     else {

@@ -105,9 +105,7 @@ export function readProblems(
 /** Collects the non-constant values of the layers, by variable name. */
 function templatesIn(layers: Iterable<Layer>): Map<string, Compiled[]> {
   const found = new Map<string, Compiled[]>()
-  for (const [name, { value }] of [...layers].flatMap(({ vars }) => [...vars])) {
-    if (value.constant) continue
-    if (!found.get(name)?.push(value)) found.set(name, [value])
-  }
+  for (const [name, { value }] of [...layers].flatMap(({ vars }) => [...vars]))
+    if (!value.constant) found.getOrInsert(name, []).push(value)
   return found
 }

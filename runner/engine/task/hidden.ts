@@ -14,9 +14,7 @@ export const noLogPlaceholder = 'output hidden (no_log)'
 const dataOfItems = new WeakMap<EffectiveKeywords, TaskData>()
 
 function dataOf(effective: EffectiveKeywords): TaskData {
-  const data = dataOfItems.get(effective) ?? { given: [], printed: [], scripts: [] }
-  dataOfItems.set(effective, data)
-  return data
+  return dataOfItems.getOrInsert(effective, { given: [], printed: [], scripts: [] })
 }
 
 /** Remembers a value that an item of a `no_log` task is given. The first one is its arguments. */

@@ -87,9 +87,7 @@ export function validateFor(action: Action, given: unknown, isAnsible: boolean):
     return isAnsible && !isControl && isMapping(args) ? asAnsibleTask(args) : args
   }
   if (!action.args.constant || typeof given !== 'object' || given === null) return parse()
-  const known = validatedArgsCache.get(given) ?? Object.freeze(parse() as object)
-  validatedArgsCache.set(given, known)
-  return known
+  return validatedArgsCache.getOrInsertComputed(given, () => Object.freeze(parse() as object))
 }
 
 /** The outcome of a module on one host: unchanged, predicted or applied. */

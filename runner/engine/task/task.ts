@@ -322,9 +322,7 @@ function factsOwner({ run, host }: TaskRun, effective: EffectiveKeywords | undef
   const name = effective?.delegateFacts ? effective.delegate : undefined
   if (name === undefined || name === host.name) return host
   run.trial?.abort()
-  const found = run.hosts.get(name) ?? createHostRun(name)
-  run.hosts.set(name, found)
-  return found
+  return run.hosts.getOrInsertComputed(name, createHostRun)
 }
 
 function unknownValue(reason: string): Compiled {

@@ -32,8 +32,7 @@ export function confirmReads(
   hostvarsIn: (run: Run) => object,
 ): boolean | undefined {
   if (!run.options.prefetch || (run.shard && reads.length < shardThreshold)) return undefined
-  const batchComparisons = comparisons.get(batch.hosts) ?? new WeakMap<readonly HostRead[], Comparison>()
-  comparisons.set(batch.hosts, batchComparisons)
+  const batchComparisons = comparisons.getOrInsertComputed(batch.hosts, () => new WeakMap())
   const last = batchComparisons.get(reads)
   if (last && isStillValid(last, run)) {
     if (last.isCurrent && run.onVariable) for (const name of last.names) run.onVariable(name)

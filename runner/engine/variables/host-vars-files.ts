@@ -23,8 +23,7 @@ const cache = new WeakMap<readonly HostVarsFile[], WeakMap<HostRun, CacheEntry>>
  */
 export function filesOfHost(files: readonly HostVarsFile[], host: HostRun, scope: () => Scope): FilesOfHost {
   if (files.length === 0) return noFiles
-  const byHost = cache.get(files) ?? new WeakMap<HostRun, CacheEntry>()
-  cache.set(files, byHost)
+  const byHost = cache.getOrInsertComputed(files, () => new WeakMap<HostRun, CacheEntry>())
   const last = byHost.get(host)
   if (last && last.facts === host.facts) return last.found
   const found = readAll(files, host, scope())

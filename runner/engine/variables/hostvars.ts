@@ -32,9 +32,7 @@ export function hostVariables(run: Run, reader: HostRun, scopeOf: ScopeOfHost): 
         const implicit = name === 'localhost' ? createHostRun(name) : undefined
         return implicit && newView(implicit)
       }
-      const view = views.get(name) ?? newView(other)
-      views.set(name, view)
-      return view
+      return views.getOrInsertComputed(name, () => newView(other))
     },
   })
 }

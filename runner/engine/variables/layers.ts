@@ -14,18 +14,14 @@ export function layerOf(name: Layer['name'], values: ReadonlyMap<string, unknown
 const extraVars = new WeakMap<ReadonlyMap<string, unknown>, Layer>()
 
 export function extraVarsOf({ options }: Run): Layer {
-  const layer = extraVars.get(options.extraVars) ?? extraLayer(options.extraVars)
-  extraVars.set(options.extraVars, layer)
-  return layer
+  return extraVars.getOrInsertComputed(options.extraVars, extraLayer)
 }
 
 const environmentLayers = new WeakMap<readonly Compiled[], Layer>()
 
 /** Exposes `environment` as a variable. It is evaluated lazily, so it can refer to a loop item. */
 export function environmentLayer(environment: readonly Compiled[]): Layer {
-  const layer = environmentLayers.get(environment) ?? newEnvironmentLayer(environment)
-  environmentLayers.set(environment, layer)
-  return layer
+  return environmentLayers.getOrInsertComputed(environment, newEnvironmentLayer)
 }
 
 function newEnvironmentLayer(environment: readonly Compiled[]): Layer {

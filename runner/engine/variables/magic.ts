@@ -225,9 +225,7 @@ const groupsCache = new WeakMap<LoadedInventory, Groups>()
 
 function groupsOf(run: Run): Groups {
   const inventory = run.inventory.current
-  const groups =
-    groupsCache.get(inventory) ??
-    Object.fromEntries([...inventory.groups.keys()].map((name) => [name, inventory.hostsOf(name)]))
-  groupsCache.set(inventory, groups)
-  return groups
+  return groupsCache.getOrInsertComputed(inventory, () =>
+    Object.fromEntries([...inventory.groups.keys()].map((name) => [name, inventory.hostsOf(name)])),
+  )
 }

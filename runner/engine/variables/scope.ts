@@ -36,9 +36,7 @@ const sharedCaches = new WeakMap<Run['redactor'], CacheStore>()
 
 /** Returns the shared value cache. It is per redactor, because computing a value is what registers it as a secret. */
 function sharedCacheOf({ redactor }: Run): CacheStore {
-  const found = sharedCaches.get(redactor) ?? new WeakMap()
-  sharedCaches.set(redactor, found)
-  return found
+  return sharedCaches.getOrInsertComputed(redactor, () => new WeakMap())
 }
 
 /** Returns the play's layers, with the host-specific `vars_files` filled in. */

@@ -9,8 +9,7 @@ const searched = new WeakMap<Run['redactor'], Set<unknown>>()
 export function hideValue({ redactor, secretNames }: Run, name: string, value: unknown): void {
   if (secretNames.has(name)) redactor.add(value)
   if (!secretNames.has(`${name}${partlySecret}`)) return
-  const known = searched.get(redactor) ?? new Set()
-  searched.set(redactor, known)
+  const known = searched.getOrInsertComputed(redactor, () => new Set())
   const key = typeof value === 'string' ? `${name} ${value}` : value
   if (known.has(key)) return
   known.add(key)

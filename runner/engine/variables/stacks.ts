@@ -60,10 +60,8 @@ const sharedStacks = new WeakMap<readonly Layer[], Map<readonly Layer[], SharedS
 function sharedStack(run: Run, context: StackContext): Stack {
   const { play, layers, playVars, environment } = context
   const { extraVars } = run.options
-  const playStacks = sharedStacks.get(play.layers) ?? new Map<readonly Layer[], SharedStack[]>()
-  sharedStacks.set(play.layers, playStacks)
-  const stacks = playStacks.get(layers) ?? []
-  playStacks.set(layers, stacks)
+  const playStacks = sharedStacks.getOrInsertComputed(play.layers, () => new Map())
+  const stacks = playStacks.getOrInsert(layers, [])
   const known = stacks.find(
     (each) =>
       each.playVars === playVars && each.extraVars === extraVars && isSameList(each.environment, environment),

@@ -36,8 +36,7 @@ const numberedNames = new Map<string, string[]>()
 
 /** Caches the numbered names, because property lookups are faster with reused strings. */
 function numberedName(name: string, at: number): string {
-  const known = numberedNames.get(name) ?? []
-  numberedNames.set(name, known)
+  const known = numberedNames.getOrInsert(name, [])
   known[at] ??= `${name}_${at + 1}`
   return known[at]
 }

@@ -5,8 +5,7 @@ export class RunStore {
 
   /** Returns the result of `create`, which is called only once per run. The function itself is the cache key. */
   get<T>(create: (store: RunStore) => T): T {
-    if (!this.#values.has(create)) this.#values.set(create, create(this))
-    return this.#values.get(create) as T
+    return this.#values.getOrInsertComputed(create, () => create(this)) as T
   }
 
   onClose(cleanUp: () => void): void {

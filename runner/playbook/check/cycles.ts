@@ -38,9 +38,8 @@ function dependencyGraph(layers: readonly Layer[]): Map<string, Set<string>> {
   for (const vars of new Set(layers.map((layer) => layer.vars)))
     for (const [name, { value }] of vars) {
       if (value.names.size === 0) continue
-      const known = dependencies.get(name) ?? new Set()
+      const known = dependencies.getOrInsertComputed(name, () => new Set())
       for (const needed of value.names) known.add(needed)
-      dependencies.set(name, known)
     }
   return dependencies
 }

@@ -22,10 +22,8 @@ export function namesOfPlay(names: ReadonlySet<string>, functions: RoleFunctions
   return {
     used: new Set(),
     has: (name) => names.has(name) || functions.get(name) !== undefined,
-    guess(name) {
-      if (!guesses.has(name)) guesses.set(name, didYouMean(name, [...names, ...functions.keys()]))
-      return guesses.get(name)
-    },
+    guess: (name) =>
+      guesses.getOrInsertComputed(name, () => didYouMean(name, [...names, ...functions.keys()])),
   }
 }
 

@@ -54,14 +54,10 @@ export function runChecks(
     const variable = settings.variables.get(at)
     return variable && spanWithin(variable, path)
   }
-  const repeats = new Map<string, Finding[]>()
   const isOwn = ({ code, at }: Finding): boolean =>
     code === 'no-effect' && at !== undefined && input.run.ownNames.has('name' in at ? at.name : at.group)
-  for (const finding of withoutReported(findings, settings, earlier)) {
-    if (isOwn(finding)) continue
-    const key = `${finding.severity} ${finding.message}`
-    if (!repeats.get(key)?.push(finding)) repeats.set(key, [finding])
-  }
+  const fresh = withoutReported(findings, settings, earlier).filter((finding) => !isOwn(finding))
+  const repeats = Map.groupBy(fresh, ({ severity, message }) => `${severity} ${message}`)
   for (const same of repeats.values())
     for (const [index, { at, path, message, ...finding }] of same.slice(0, maxPlaces).entries()) {
       const hidden = index === maxPlaces - 1 ? same.length - maxPlaces : 0

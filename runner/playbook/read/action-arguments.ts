@@ -124,8 +124,7 @@ const maxCachedValidations = 200
 
 /** Validates arguments, with caching. Many tasks have identical constant arguments and differ only in their templates. */
 function validateCached(schema: z.ZodType, args: Readonly<Record<string, unknown>>): Validation {
-  const known = validationCache.get(schema) ?? new Map<string, Validation>()
-  validationCache.set(schema, known)
+  const known = validationCache.getOrInsertComputed(schema, () => new Map<string, Validation>())
   // Do not cache NaN, which JSON turns into null, or long arguments, which rarely repeat.
   const key = Object.values(args).some(Number.isNaN) ? '' : JSON.stringify(args)
   const validation = known.get(key) ?? validate(schema, args)

@@ -155,8 +155,9 @@ const actionOf: typeof readAction = (found, entry, mapping, defaults, reader) =>
   const read = (report: Report) => readAction(found, entry, mapping, defaults, { ...reader, report })
   const skipsCache = defaults.has(found.module.name) || reader.library.replaced !== undefined
   if (skipsCache) return read(reader.report)
-  const actions = actionsByModule.get(found.module) ?? reportingMemo(({ span }) => span.file)
-  actionsByModule.set(found.module, actions)
+  const actions = actionsByModule.getOrInsertComputed(found.module, () =>
+    reportingMemo(({ span }) => span.file),
+  )
   return actions(mapping, reader.report, read)
 }
 

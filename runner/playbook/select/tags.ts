@@ -95,12 +95,10 @@ function selectLoaded(load: NonNullable<Include['load']>, choice: TagChoice): No
     ...load,
     read: (names) => {
       const included = load.read(names)
-      const selected = known.get(included) ?? {
+      return known.getOrInsertComputed(included, () => ({
         ...included,
         children: selectNodes(included.children, choice),
-      }
-      known.set(included, selected)
-      return selected
+      }))
     },
   }
 }

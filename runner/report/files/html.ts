@@ -118,12 +118,7 @@ function createInterner<T>(): { readonly all: readonly T[]; indexOf(value: T): n
   const all: T[] = []
   return {
     all,
-    indexOf(value) {
-      const known = indexes.get(value)
-      if (known !== undefined) return known
-      indexes.set(value, all.length)
-      return all.push(value) - 1
-    },
+    indexOf: (value) => indexes.getOrInsertComputed(value, () => all.push(value) - 1),
   }
 }
 

@@ -57,11 +57,9 @@ const environments = new Map<string | undefined, Promise<NodeJS.ProcessEnv>>()
 /** Returns extra environment variables for local shells: a PATH that includes the adapter if the controller has BSD tools. */
 export function bsdEnvironment(): Promise<NodeJS.ProcessEnv> {
   const { PATH } = process.env
-  const environment =
-    environments.get(PATH) ??
-    hasGnuTools().then((has) => (has ? {} : { PATH: `${writeAdapter()}:${PATH ?? '/usr/bin:/bin'}` }))
-  environments.set(PATH, environment)
-  return environment
+  return environments.getOrInsertComputed(PATH, () =>
+    hasGnuTools().then((has) => (has ? {} : { PATH: `${writeAdapter()}:${PATH ?? '/usr/bin:/bin'}` })),
+  )
 }
 
 function hasGnuTools(): Promise<boolean> {

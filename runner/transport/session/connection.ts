@@ -120,9 +120,7 @@ export class HostConnection implements Connection {
   }
 
   #schedulerFor(user: string): ShellScheduler {
-    const scheduler = this.#schedulers.get(user) ?? new ShellScheduler(this.#remote.maxShells)
-    this.#schedulers.set(user, scheduler)
-    return scheduler
+    return this.#schedulers.getOrInsertComputed(user, () => new ShellScheduler(this.#remote.maxShells))
   }
 
   async lock(options: RunOptions = {}): Promise<Outcome | undefined> {

@@ -31,8 +31,7 @@ export function createHopPool(): HopPool {
   const open = new Map<string, SharedHop>()
   return {
     async acquire(key, connect) {
-      const shared = open.get(key) ?? { opened: connect(), users: 0 }
-      open.set(key, shared)
+      const shared = open.getOrInsertComputed(key, () => ({ opened: connect(), users: 0 }))
       shared.users++
       const forget = (): void => {
         if (open.get(key) === shared) open.delete(key)

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { compileNode, constant } from '../../../runner/expression/index.js'
+import type { Cache } from '../../../runner/expression/variable-cache.js'
 import type { Layer } from '../../../runner/vars/layers.js'
 import { createSharingScope } from '../../../runner/vars/scope.js'
 import { stackOf } from '../../../runner/vars/stack.js'
@@ -15,7 +16,7 @@ function scopes(computed: Readonly<Record<string, string>>) {
     const value = compileNode(read(JSON.stringify(text)).node!, () => expect.unreachable())
     return [name, { value, origin: { layer: 'play-vars' } }] as const
   })
-  const cache = { own: new WeakMap() }
+  const cache: Cache = { own: new WeakMap() }
   return (set: Readonly<Record<string, unknown>> = {}) => {
     const facts = Object.entries(set).map(
       ([name, value]) => [name, { value: constant(value), origin: { layer: 'set-fact' } }] as const,

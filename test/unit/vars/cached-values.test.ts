@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { compileNode, constant } from '../../../runner/expression/index.js'
+import type { Cache } from '../../../runner/expression/variable-cache.js'
 import type { Layer } from '../../../runner/vars/layers.js'
 import { allNames, createSharingScope } from '../../../runner/vars/scope.js'
 import { stackOf } from '../../../runner/vars/stack.js'
@@ -21,7 +22,7 @@ function scopeFactory(computed: Readonly<Record<string, string>>) {
     return [name, { value, origin: { layer: 'play-vars' } }] as const
   })
   const stack = stackOf([{ name: 'play-vars', vars: new Map(vars) }])
-  const cache = { own: new WeakMap() }
+  const cache: Cache = { own: new WeakMap() }
   const magic = new Map()
   return (set: Layer['vars'], onVariable?: (name: string) => void) => {
     return createSharingScope({ stack, magic, cache, set, onVariable })

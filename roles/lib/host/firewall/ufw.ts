@@ -112,10 +112,7 @@ function groupRules(table: readonly FirewallLine[], vrrpProtocol: string): reado
     for (const from of line.from)
       for (const each of line.ports) {
         const [port = '', proto = ''] = each === vrrp ? ['any', vrrpProtocol] : each.split('/')
-        const key = `${from} ${proto}`
-        const rule = rules.get(key) ?? { from, proto, ports: [] }
-        rule.ports.push(port.replace('-', ':'))
-        rules.set(key, rule)
+        rules.getOrInsert(`${from} ${proto}`, { from, proto, ports: [] }).ports.push(port.replace('-', ':'))
       }
   return [...rules.values()].map(({ from, proto, ports }) => ({
     from,

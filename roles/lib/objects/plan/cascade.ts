@@ -32,10 +32,7 @@ export function cascadeOf(
   const find = cluster.indexOf(all)
   const children = new Map<string, KubeObject[]>()
   for (const object of all)
-    for (const id of parentsOf(object, cluster).map(cluster.idOf)) {
-      if (!children.has(id)) children.set(id, [])
-      children.get(id)!.push(object)
-    }
+    for (const id of parentsOf(object, cluster).map(cluster.idOf)) children.getOrInsert(id, []).push(object)
   // An uninstall deletes by name, and reads `keep` only in the stored manifest.
   const uninstalledWith = (object: KubeObject): readonly KubeObject[] => {
     if (isHelmChart(object)) return [releaseOf(object)]

@@ -30,9 +30,7 @@ const largeFileSums = new Map<string, Promise<ResultFields>>()
 export async function reportedSums(algorithm: string, content: Content): Promise<ResultFields> {
   if (algorithm === 'sha256') return {}
   if (content.bytes) return ansibleSums([content.bytes])
-  const sums = largeFileSums.get(content.sha256) ?? ansibleSums(content.stream())
-  largeFileSums.set(content.sha256, sums)
-  return sums
+  return largeFileSums.getOrInsertComputed(content.sha256, () => ansibleSums(content.stream()))
 }
 
 /** Drops the SHA-256 from a write result, so that it does not override the checksum from `reportedSums`. */

@@ -20,12 +20,7 @@ export function readLate(reader: Reader, read: (reader: Reader) => Included): In
 /** Memoizes `read`, so that each include is loaded once for all hosts. */
 export function memoizeRead(read: (names: Names) => Included): (names: Names) => Included {
   const cache = new Map<string, Included>()
-  return (names) => {
-    const key = JSON.stringify(names)
-    const included = cache.get(key) ?? read(names)
-    cache.set(key, included)
-    return included
-  }
+  return (names) => cache.getOrInsertComputed(JSON.stringify(names), () => read(names))
 }
 
 const noArguments = z.strictObject({})

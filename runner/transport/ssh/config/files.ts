@@ -20,15 +20,11 @@ export function configFiles(): ConfigFiles {
     lines(file, isRequired) {
       if (isRequired && !existsSync(file))
         throw new ConnectError('config', `${file} does not exist`, 'correct -F in the ssh arguments')
-      const lines = known.get(file) ?? parseConfig(read(file), file)
-      known.set(file, lines)
-      return lines
+      return known.getOrInsertComputed(file, () => parseConfig(read(file), file))
     },
     included(path, folder) {
       const full = isAbsolute(path) ? path : join(folder, path)
-      const found = globs.get(full) ?? unrestricted(() => expandGlob(full))
-      globs.set(full, found)
-      return found
+      return globs.getOrInsertComputed(full, () => unrestricted(() => expandGlob(full)))
     },
   }
 }

@@ -79,11 +79,8 @@ export interface KnownHostsCache {
 
 export function knownHostsCache(): KnownHostsCache {
   const files = new Map<string, Promise<IndexedLines>>()
-  const load = (file: string): Promise<IndexedLines> => {
-    const known = files.get(file) ?? readKnownHosts(file).then(buildIndex)
-    files.set(file, known)
-    return known
-  }
+  const load = (file: string): Promise<IndexedLines> =>
+    files.getOrInsertComputed(file, () => readKnownHosts(file).then(buildIndex))
   return {
     linesFor: async (paths, name) =>
       (await Promise.all(paths.map(load))).flatMap((lines) => lines.lookup(name)),
@@ -105,11 +102,8 @@ function buildIndex(entries: readonly KnownHost[]): IndexedLines {
     const index = lines.push(entry) - 1
     if (entry.names.some((name) => /^\||[*?!]/.test(name))) patternEntries.push(index)
     else
-      for (const name of new Set(entry.names.map((each) => each.toLowerCase()))) {
-        const indexes = byName.get(name)
-        if (indexes) indexes.push(index)
-        else byName.set(name, [index])
-      }
+      for (const name of new Set(entry.names.map((each) => each.toLowerCase())))
+        byName.getOrInsert(name, []).push(index)
   }
   for (const entry of entries) add(entry)
   return {
