@@ -62,7 +62,7 @@ function merge(entries: readonly Entry[], keyOf: (entry: Entry) => string): Entr
 /** Returns an entry's text, with the host's name and addresses masked in failures, which often differ only in those. */
 function withoutHost({ lines, hosts, isFailure }: Entry): string {
   if (!isFailure) return lines.join('\n')
-  const name = hosts[0]!.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')
+  const name = RegExp.escape(hosts[0]!)
   const host = new RegExp(`(?<![\\w.-])(?:${name}|\\d+\\.\\d+\\.\\d+\\.\\d+)(?![\\w-])`, 'g')
   // Leave indented lines of a message intact, because users copy them.
   return lines.map((line) => (line.startsWith('      ') ? line : line.replace(host, '…'))).join('\n')

@@ -23,11 +23,10 @@ export const systemErrorIn = (text: string): string[] =>
   systemErrors.filter((error) => text.toLowerCase().includes(error.toLowerCase())).slice(0, 1)
 
 const word = /[\p{L}\p{N}]+/gu
-const escaped = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')
 const anyOf = (texts: readonly string[]): string =>
   [...texts]
     .sort((a, b) => b.length - a.length)
-    .map(escaped)
+    .map(RegExp.escape)
     .join('|')
 
 /** A longer value is not searched as a whole. Its words are. */
