@@ -1,11 +1,12 @@
 import type { Emit } from '../events.js'
 import type { Effects } from '../expression/compiled.js'
+import type { TargetOptions } from '../inventory/target.js'
 import type { OutlinedSummary } from '../modules/control/outline.js'
 import type { RunStore } from '../modules/kit/run-store.js'
 import type { Handler, Plan, PlanNode, Play } from '../playbook/plays.js'
 import type { Redactor } from '../secrets/redact.js'
 import type { Secret } from '../secrets/secret.js'
-import type { Ask, HostKeyPolicy } from '../transport/transport.js'
+import type { Ask } from '../transport/transport.js'
 import type { OnVariable } from '../vars/scope.js'
 import type { CustomStats } from './custom-stats.js'
 import type { QueryHost } from './host/batched-queries.js'
@@ -53,20 +54,9 @@ export interface RunOptions {
 }
 
 /** Connection defaults. The inventory and the playbook can override them. */
-export interface ConnectionOptions {
-  readonly user?: string | undefined
-  readonly connection?: string | undefined
-  /** Defaults for `ansible_ssh_common_args` and `ansible_ssh_extra_args`, in ssh command-line syntax. */
-  readonly sshCommonArgs?: string | undefined
-  readonly sshExtraArgs?: string | undefined
-  /** `ssh_args`, `remote_port` and `host_key_checking` from ansible.cfg. */
-  readonly sshArgs?: string | undefined
+export interface ConnectionOptions extends TargetOptions {
+  /** `remote_port` from ansible.cfg. */
   readonly port?: string | undefined
-  readonly checksHostKeys?: boolean
-  readonly password?: Secret | undefined
-  readonly privateKey?: string | undefined
-  readonly hostKeyPolicy?: HostKeyPolicy | undefined
-  readonly connectTimeoutMs?: number | undefined
   readonly become: boolean
   readonly becomeUser?: string | undefined
   readonly becomeMethod?: string | undefined

@@ -21,8 +21,10 @@ export interface TargetOptions {
   readonly connection?: string | undefined
   readonly privateKey?: string | undefined
   readonly password?: Secret | undefined
+  /** Defaults for `ansible_ssh_common_args` and `ansible_ssh_extra_args`, in ssh command-line syntax. */
   readonly sshCommonArgs?: string | undefined
   readonly sshExtraArgs?: string | undefined
+  /** `ssh_args` from ansible.cfg. */
   readonly sshArgs?: string | undefined
   readonly hostKeyPolicy?: HostKeyPolicy | undefined
   /** False if ansible.cfg disables host key checking. A host variable can override it. */

@@ -309,7 +309,6 @@ export interface Play {
   readonly hosts: Compiled
   readonly gatherFacts: boolean | 'smart'
   readonly serial: readonly Compiled[]
-  readonly gatherTimeout?: Compiled | undefined
   /** The `setup` action, with its arguments from the play's keywords and `module_defaults`. */
   readonly gathering: Action
   readonly strategy: Strategy

@@ -3,6 +3,7 @@ import { parseJson } from '../expression/float.js'
 import { isMapping, type Mapping } from '../expression/jinja/values/values.js'
 import { checkJsonLimits } from '../json.js'
 import { type Completed, ModuleFailure, type ResultFields } from '../modules/kit/module.js'
+import { linesOf } from '../modules/kit/outcome.js'
 
 /** The result of a Python module. */
 export interface ModuleResult {
@@ -33,8 +34,8 @@ export function readResult(
   const warnings = [result.warnings ?? []].flat().map(warningText)
   const fields = {
     ...Object.fromEntries(Object.entries(result).filter(([key]) => !isInternal(key))),
-    ...linesOf(result, 'stdout'),
-    ...linesOf(result, 'stderr'),
+    ...linesField(result, 'stdout'),
+    ...linesField(result, 'stderr'),
     ...(warnings.length > 0 && { warnings }),
   }
   const failed = result.failed ?? ![undefined, 0, '0'].includes(result.rc as number)
@@ -78,10 +79,10 @@ function noResultFailure(
 const warningText = (warning: unknown): string =>
   String(isMapping(warning) && isMapping(warning.event) ? warning.event.msg : warning)
 
-function linesOf(result: Mapping, stream: 'stdout' | 'stderr'): ResultFields {
+function linesField(result: Mapping, stream: 'stdout' | 'stderr'): ResultFields {
   const text = result[stream]
   if (typeof text !== 'string' || `${stream}_lines` in result) return {}
-  return { [`${stream}_lines`]: text === '' ? [] : text.replace(/\r?\n$/, '').split(/\r\n|[\r\n]/) }
+  return { [`${stream}_lines`]: linesOf(text) }
 }
 
 function differenceOf(name: string, diff: Mapping): Difference[] {

@@ -12,7 +12,7 @@ import {
   type ProbeHost,
   type ResultFields,
 } from '../kit/module.js'
-import { attributes, bool, path, text } from '../kit/schema.js'
+import { attributes, backupArg, bool, path, text } from '../kit/schema.js'
 import { shellScript } from '../kit/script.js'
 import { checkRegExp } from './edit/edit.js'
 import { applyFile } from './lib/apply.js'
@@ -45,9 +45,7 @@ const args = z
       .describe(
         'Whether `src` is a directory on the host. Set to `false` for a directory on the controller.',
       ),
-    backup: bool
-      .default(false)
-      .describe('Keep a copy of the previous file in the same directory, with the time in its name.'),
+    backup: backupArg,
     validate: validateArg,
     ...attributes,
     decrypt: decryptArg,

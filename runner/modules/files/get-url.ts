@@ -6,7 +6,7 @@ import { Secret } from '../../secrets/secret.js'
 import { isAnsibleTask } from '../kit/ansible-task.js'
 import { defineModule, ModuleFailure, type ProbeHost } from '../kit/module.js'
 import { outputText } from '../kit/outcome.js'
-import { attributes, bool, path, reveal, seconds, secretLine, text } from '../kit/schema.js'
+import { attributes, backupArg, bool, path, reveal, seconds, secretLine, text } from '../kit/schema.js'
 import { shellScript } from '../kit/script.js'
 import { withoutEffect } from '../kit/without-effect.js'
 import { applyFile } from './lib/apply.js'
@@ -85,9 +85,7 @@ const args = z
       .describe(
         'Without `checksum`: download an existing file again. In Jinja, that also happens unless the server reports it as not modified.',
       ),
-    backup: bool
-      .default(false)
-      .describe('Keep a copy of the previous file in the same directory, with the time in its name.'),
+    backup: backupArg,
     http_agent: secretLine.optional().describe('Value of the header `User-Agent`.'),
     client_cert: path.optional().describe('TLS client certificate: a PEM file on the host.'),
     client_key: path.optional().describe('Private key of `client_cert`, if it is in another file.'),

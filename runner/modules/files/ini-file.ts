@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { isAnsibleTask } from '../kit/ansible-task.js'
-import { bool, name, reveal, secretText } from '../kit/schema.js'
+import { bool, name, reveal, secretLine } from '../kit/schema.js'
 import { editsSharedFile } from '../kit/shared-file.js'
 import {
   checkEdit,
@@ -21,8 +21,6 @@ import { filePathsWritten, pathsRead } from './lib/other-files.js'
 import type { FileProbeResult } from './lib/probe.js'
 import { fileFields } from './lib/result.js'
 
-const oneLine = secretText.refine((v) => !/[\n\r]/.test(reveal(v)), 'must be one line')
-
 const args = z
   .strictObject({
     ...textArgs,
@@ -36,8 +34,8 @@ const args = z
       .refine((v) => !/[=[]/.test(v), 'must not contain = or [')
       .optional()
       .describe('Option name. Without it, the whole section is created or removed.'),
-    value: oneLine.optional(),
-    values: z.array(oneLine).optional().describe('Several values: one line for each.'),
+    value: secretLine.optional(),
+    values: z.array(secretLine).optional().describe('Several values: one line for each.'),
     exclusive: bool.default(true).describe('Remove other values of the option.'),
     state: z.enum(['present', 'absent']).default('present'),
     create: bool.default(true).describe('Create the file and its parent directories if they do not exist.'),

@@ -3,7 +3,7 @@ import { z } from 'zod'
 import { stat as statLocal } from '../../disk.js'
 import { isAnsibleTask } from '../kit/ansible-task.js'
 import { type Controller, defineModule, type ResultFields } from '../kit/module.js'
-import { attributes, bool, localPath, modeOrPreserve, name, path, text } from '../kit/schema.js'
+import { attributes, backupArg, bool, localPath, modeOrPreserve, name, path, text } from '../kit/schema.js'
 import { diffMask, withMask } from './edit/diff-mask.js'
 import { encodeAs, encodingArg } from './edit/encoding.js'
 import { applyFile } from './lib/apply.js'
@@ -57,9 +57,7 @@ const args = z.strictObject({
   mode: modeOrPreserve
     .optional()
     .describe('File mode, octal or symbolic. `preserve`: the mode of the template.'),
-  backup: bool
-    .default(false)
-    .describe('Keep a copy of the previous file in the same directory, with the time in its name.'),
+  backup: backupArg,
   force: bool
     .default(true)
     .describe('Replace existing files that differ. If false, only missing files are written.'),

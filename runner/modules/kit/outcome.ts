@@ -17,7 +17,7 @@ export function outputLines(output: Buffer): string[] {
 }
 
 /** Splits text like Python's `splitlines`, which Ansible uses for `stdout_lines`. */
-function linesOf(text: string): string[] {
+export function linesOf(text: string): string[] {
   return text === '' ? [] : text.replace(/\r?\n$/, '').split(/\r\n|\n|\r/)
 }
 

@@ -155,6 +155,10 @@ const contextPart = text
   .refine((v) => /^[A-Za-z0-9_][A-Za-z0-9_.,:-]*$/.test(v), 'is not part of an SELinux context')
   .optional()
 
+export const backupArg = bool
+  .default(false)
+  .describe('Keep a copy of the previous file in the same directory, with the time in its name.')
+
 /** The owner, group, mode and SELinux arguments shared by all modules that write files. */
 export const attributes = {
   mode: mode

@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { isAnsibleTask } from '../kit/ansible-task.js'
 import { bool, int, name, path } from '../kit/schema.js'
 import { withoutEffect } from '../kit/without-effect.js'
-import { commonArgs, packageList, packageModuleOf } from './lib/args.js'
+import { commonArgs, nameArgs, packageModuleOf } from './lib/args.js'
 import { defaultSpec, type PackageSpec } from './lib/wanted.js'
 
 const verbs = {
@@ -15,14 +15,7 @@ const verbs = {
 
 const args = z
   .strictObject({
-    name: packageList
-      .optional()
-      .describe(
-        'Package names. `name=version` selects a version; `*` in it matches anything. `*` alone with ' +
-          '`latest` upgrades everything.',
-      ),
-    pkg: packageList.optional().describe('Alias of `name`.'),
-    package: packageList.optional().describe('Alias of `name`.'),
+    ...nameArgs,
     ...commonArgs,
     state: z
       .enum(['present', 'installed', 'latest', 'absent', 'removed', 'build-dep', 'fixed'])

@@ -1,18 +1,11 @@
 import { z } from 'zod'
 import { bool } from '../kit/schema.js'
-import { canonicalState, commonArgs, packageList, packageModuleOf, rpmIds } from './lib/args.js'
+import { canonicalState, commonArgs, nameArgs, packageModuleOf, rpmIds } from './lib/args.js'
 import { defaultSpec, managers } from './lib/wanted.js'
 
 const args = z
   .strictObject({
-    name: packageList
-      .optional()
-      .describe(
-        'Package names. `name=version` selects a version; `*` in it matches anything. `*` alone with ' +
-          '`latest` upgrades everything.',
-      ),
-    pkg: packageList.optional().describe('Alias of `name`.'),
-    package: packageList.optional().describe('Alias of `name`.'),
+    ...nameArgs,
     ...commonArgs,
     use: z
       .enum(['auto', ...managers])

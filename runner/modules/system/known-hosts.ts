@@ -1,6 +1,5 @@
-import { createHmac, randomBytes } from 'node:crypto'
 import { z } from 'zod'
-import { matchesHost, parseKnownHosts } from '../../transport/ssh/known-hosts/file.js'
+import { hashedName, matchesHost, parseKnownHosts } from '../../transport/ssh/known-hosts/file.js'
 import { planEdit, probedLines } from '../files/edit/edit.js'
 import { applyFile } from '../files/lib/apply.js'
 import { probeFile } from '../files/lib/probe.js'
@@ -96,7 +95,7 @@ function linesAfter(args: Args, lines: readonly string[]): readonly string[] {
   })
   if (args.state === 'absent' || found) return kept
   const words = args.key!.trim().split(/\s+/)
-  if (args.hash_host) words[words[0]!.startsWith('@') ? 1 : 0] = hashHostName(args.name.toLowerCase())
+  if (args.hash_host) words[words[0]!.startsWith('@') ? 1 : 0] = hashedName(args.name.toLowerCase())
   return [...kept, words.join(' ')]
 }
 
@@ -106,10 +105,4 @@ const namesOf = (line: string): string => /^\s*(?:@\S+\s+)?(\S*)/.exec(line)![1]
 function needsHashChange({ hash_host, key = '' }: Args, line: string): boolean {
   if (namesOf(line).startsWith('|')) return hash_host === false && !namesOf(key).startsWith('|')
   return hash_host === true && !/[,*?]/.test(namesOf(line))
-}
-
-/** Hashes a host name as `ssh-keygen -H` does. */
-function hashHostName(name: string): string {
-  const salt = randomBytes(20)
-  return `|1|${salt.toString('base64')}|${createHmac('sha1', salt).update(name).digest('base64')}`
 }

@@ -2,10 +2,9 @@ import { didYouMean } from '../../errors.js'
 import type { Compiled } from '../../expression/compiled.js'
 import { mayBeAnsible } from '../../expression/language.js'
 import type { MappingNode, Node } from '../../syntax/node.js'
-import { asBoolean, asMapping } from '../../syntax/read.js'
+import { asBoolean } from '../../syntax/read.js'
 import { parseYamlData } from '../../syntax/yaml.js'
 import type { Layer } from '../../vars/layers.js'
-import { variablesFromNode } from '../../vars/variables.js'
 import { dialectOf } from '../dialect.js'
 import {
   type Action,
@@ -37,7 +36,7 @@ import { ownVariables } from './role/layers.js'
 import type { Role } from './role/types.js'
 import { isComputedEarly, staticKeyword } from './static-text.js'
 import { checkKeys, collectionsOf, expectList, expectText, nodeOf } from './structure.js'
-import { readTasks } from './tasks.js'
+import { ownLayers, readTasks } from './tasks.js'
 import { readVarsFiles } from './vars-files.js'
 
 /** The tags, conditions and overriding variables that plays inherit from an `import_playbook`. */
@@ -64,7 +63,7 @@ export function readPlay(
     reader.report({ code: 'structure', message: "a play needs 'hosts'", span: mapping.span })
     return undefined
   }
-  const playLayers = playVars(mapping, reader)
+  const playLayers = ownLayers(mapping, 'play-vars', reader)
   const files = readVarsFiles(nodeOf(mapping, 'vars_files'), dir, reader)
   const variableLayers = [...playLayers, ...files.layers, ...outer.layers]
   const parts: PlayParts = {
@@ -108,7 +107,6 @@ export function readPlay(
     hosts: readValue(hosts, reader),
     gatherFacts: readGathering(mapping, context, reader),
     serial: readSerial(nodeOf(mapping, 'serial'), reader),
-    gatherTimeout: value('gather_timeout'),
     gathering: readGatheringAction(mapping, context.keywords, reader),
     strategy: readChoice('strategy', mapping, strategies, context, reader),
     order: readChoice('order', mapping, hostOrders, context, reader),
@@ -233,11 +231,4 @@ function readChoice<T extends string>(
     })
   }
   return found ?? known[0]!
-}
-
-/** Parses the `vars` of a play or an `import_playbook`. */
-export function playVars(mapping: MappingNode, reader: Reader): Layer[] {
-  const vars = nodeOf(mapping, 'vars')
-  const node = vars && asMapping(vars, "'vars'", reader.report)
-  return node ? [{ name: 'play-vars', vars: variablesFromNode(node, 'play-vars', reader.report) }] : []
 }

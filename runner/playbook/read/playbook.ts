@@ -10,11 +10,12 @@ import { shortName } from './action-names.js'
 import { type Reader, readValue } from './context.js'
 import { inheritKeywords, noKeywords } from './inherit.js'
 import { detectFileLanguage, isShipped } from './language.js'
-import { type ImportContext, type ParsedPlay, playVars, readPlay } from './play.js'
+import { type ImportContext, type ParsedPlay, readPlay } from './play.js'
 import { combinations, decided, readPossibleValues } from './possible-values.js'
 import { playbookFiles } from './role/find.js'
 import { staticText } from './static-text.js'
 import { checkKeys, expectList, isTemplate, nodeOf } from './structure.js'
+import { ownLayers } from './tasks.js'
 
 /** The position of a playbook in the run. */
 interface Origin {
@@ -127,7 +128,7 @@ function withNormalizedKeys(mapping: MappingNode): MappingNode {
 
 function importContextOf(mapping: MappingNode, outer: ImportContext, reader: Reader): ImportContext {
   checkKeys(mapping, 'import_playbook', reader)
-  const layers = [...playVars(mapping, reader), ...outer.layers]
+  const layers = [...ownLayers(mapping, 'play-vars', reader), ...outer.layers]
   const playbookDir = dirname(mapping.span.file.path)
   return { keywords: inheritKeywords(mapping, outer.keywords, reader, { layers, playbookDir }), layers }
 }

@@ -128,7 +128,7 @@ function readBlock(mapping: MappingNode, outer: ParseContext, reader: Reader): P
   }
 }
 
-type VarsLayer = 'role-vars' | 'block-vars' | 'task-vars' | 'include-params'
+type VarsLayer = 'play-vars' | 'role-vars' | 'block-vars' | 'task-vars' | 'include-params'
 
 /** Parses the `vars` of a mapping into a layer. */
 export function ownLayers(mapping: MappingNode, layer: VarsLayer, reader: Reader): Layer[] {

@@ -10,7 +10,7 @@ import {
   type Script,
 } from '../transport.js'
 import type { Remote } from './channel.js'
-import { checkLock, type HostLock } from './host-lock.js'
+import { checkLock } from './host-lock.js'
 import type { SessionOutcome } from './job.js'
 import { killScript } from './kill.js'
 import { hasEnded, type LockHolder, releaseScript } from './lock-holder.js'
@@ -23,16 +23,10 @@ import { uploadFile, uploadInChunks } from './upload.js'
 import { countUpload } from './upload-count.js'
 
 /** Options of a host connection. Tests override the output limit and the grace period. */
-export interface ConnectionOptions {
-  readonly outputLimit?: number
-  readonly killGraceMs?: number
-  /** The lock that the run acquires on each host that it changes. */
-  readonly lock?: HostLock | undefined
-  /** Whether to remove partial uploads left by earlier runs. */
-  readonly removeStaleUploads?: boolean | undefined
-  /** Called with the reason if a shell cannot use locking. */
-  readonly onLockUnavailable?: ((reason: string) => void) | undefined
-}
+export type ConnectionOptions = Pick<
+  SessionOptions,
+  'outputLimit' | 'killGraceMs' | 'lock' | 'removeStaleUploads' | 'onLockUnavailable'
+>
 
 /** A persistent shell of one become user. The entry exists while the shell is still opening. */
 interface UserShell {

@@ -13,6 +13,7 @@ import {
   Undefined,
 } from '../values/values.js'
 import { type CallArguments, type Definition, define, defineVolatile, type Run } from './define.js'
+import { regexFlags } from './filters/regex.js'
 import { filters } from './filters.js'
 import { isVersion, versionOrders } from './versions.js'
 
@@ -37,8 +38,6 @@ const regexTest =
   (isAtStart: boolean): Run =>
   (value, given) =>
     toRegex(given.get('pattern', ''), (isAtStart ? 'y' : '') + regexFlags(given)).test(toText(value))
-const regexFlags = (given: CallArguments): string =>
-  (given.flag('ignorecase') ? 'i' : '') + (given.flag('multiline') ? 'm' : '')
 const search = define('pattern ignorecase multiline', regexTest(false))
 
 const subset = define('other', (value, given) =>

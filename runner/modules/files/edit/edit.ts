@@ -4,7 +4,7 @@ import { expressionOf } from '../../../expression/javascript/regex.js'
 import { toRegex } from '../../../expression/jinja/values/regex.js'
 import type { Change, ProbeHost } from '../../kit/module.js'
 import { ModuleFailure } from '../../kit/module.js'
-import { attributes, bool, path, text } from '../../kit/schema.js'
+import { attributes, backupArg, bool, path, text } from '../../kit/schema.js'
 import { attributesOf, onlyMode, type WantedAttributes } from '../lib/attributes.js'
 import { contentOf } from '../lib/content.js'
 import { type FileChanges, planFile } from '../lib/plan.js'
@@ -20,9 +20,7 @@ export const textArgs = {
   path: path.optional().describe('Path of the file.'),
   dest: path.optional().describe('Alias of `path`.'),
   name: path.optional().describe('Alias of `path`.'),
-  backup: bool
-    .default(false)
-    .describe('Keep a copy of the previous file in the same directory, with the time in its name.'),
+  backup: backupArg,
   validate: validateArg,
   ...attributes,
 }

@@ -1,24 +1,15 @@
 import { quote } from '../../../transport/quote.js'
 import { text } from '../../kit/schema.js'
-import { splitShellWords, WordsError } from '../../kit/shell-words.js'
+import { isCommand, splitShellWords } from '../../kit/shell-words.js'
 
 /** The `validate` argument: a command in which `%s` is the new file. It is split into words, not interpreted by a shell. */
 export const validateArg = text
   .refine((v) => v.includes('%s'), 'must contain %s, which is replaced by the file')
-  .refine((v) => canSplit(v), 'has a quote that is not closed')
+  .refine(isCommand, 'has a quote that is not closed')
   .optional()
   .describe(
     'Command that checks the new file before it replaces the old one. `%s` is the path of the new file.',
   )
-
-function canSplit(value: string): boolean {
-  try {
-    return splitShellWords(value).length > 0
-  } catch (error) {
-    if (error instanceof WordsError) return false
-    throw error
-  }
-}
 
 /** Returns the shell line that the write script evaluates, with every word quoted and `%s` replaced by the temporary file. */
 export function validatorOf(command: string | undefined): string {

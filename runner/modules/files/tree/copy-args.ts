@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { Secret } from '../../../secrets/secret.js'
-import { attributes, bool, mode, modeOrPreserve, path, text } from '../../kit/schema.js'
+import { attributes, backupArg, bool, mode, modeOrPreserve, path, text } from '../../kit/schema.js'
 import { diffMask } from '../edit/diff-mask.js'
 import { decryptArg } from '../lib/content.js'
 import { checksumAlgorithm } from '../lib/reported-sums.js'
@@ -38,9 +38,7 @@ export const args = z
       .describe(
         'Mode of the directories that the task creates. In Jinja, also of existing ones below `dest`.',
       ),
-    backup: bool
-      .default(false)
-      .describe('Keep a copy of the previous file in the same directory, with the time in its name.'),
+    backup: backupArg,
     force: bool
       .default(true)
       .describe('Replace existing files that differ. If false, only missing files are written.'),

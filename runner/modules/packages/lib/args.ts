@@ -32,6 +32,18 @@ export const rpmIds = nameList.refine(
   'must be names of repositories or packages; * matches anything',
 )
 
+/** The names of packages and their aliases, for `apt` and `package`. */
+export const nameArgs = {
+  name: packageList
+    .optional()
+    .describe(
+      'Package names. `name=version` selects a version; `*` in it matches anything. `*` alone with ' +
+        '`latest` upgrades everything.',
+    ),
+  pkg: packageList.optional().describe('Alias of `name`.'),
+  package: packageList.optional().describe('Alias of `name`.'),
+}
+
 /** The arguments shared by all package modules. */
 export const commonArgs = {
   state: z.enum(['present', 'installed', 'latest', 'absent', 'removed']).default('present'),

@@ -11,7 +11,7 @@ export interface FstabEntry extends MountPoint {
   readonly passno: string
 }
 
-const decode = (word: string) =>
+export const decodeField = (word: string): string =>
   word.replace(/\\([0-7]{3})/g, (_all, code) => String.fromCharCode(Number.parseInt(code, 8)))
 const encode = (word: string) =>
   word.replace(/[\s\\#]/g, (char) => `\\${char.charCodeAt(0).toString(8).padStart(3, '0')}`)
@@ -21,7 +21,7 @@ export function readMounts(body: string): MountPoint[] {
   return body.split('\n').flatMap((line) => {
     const [src, path, fstype, opts] = line.split(' ')
     if (src === undefined || path === undefined || fstype === undefined || opts === undefined) return []
-    return [{ src: decode(src), path: decode(path), fstype, opts }]
+    return [{ src: decodeField(src), path: decodeField(path), fstype, opts }]
   })
 }
 
@@ -33,7 +33,8 @@ export function editFstab(
   src?: string,
   isAnsible = false,
 ): readonly string[] {
-  const words = (line: string) => (line.trim().startsWith('#') ? [] : line.trim().split(/\s+/).map(decode))
+  const words = (line: string) =>
+    line.trim().startsWith('#') ? [] : line.trim().split(/\s+/).map(decodeField)
   const matches = (line: string) => {
     const [source, mountPoint] = words(line)
     return (

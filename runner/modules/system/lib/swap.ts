@@ -1,3 +1,5 @@
+import { decodeField } from './fstab.js'
+
 /** The host's active swap areas and the units that enable swap. */
 export interface SwapState {
   readonly active: readonly { readonly path: string; readonly kind: string; readonly size_kb: number }[]
@@ -7,15 +9,12 @@ export interface SwapState {
   readonly fileBytes?: number
 }
 
-const decode = (word: string) =>
-  word.replace(/\\([0-7]{3})/g, (_all, code) => String.fromCharCode(Number.parseInt(code, 8)))
-
 /** Parses the probe's output: /proc/swaps, followed by `file SIZE` and `unit NAME` lines. */
 export function readSwapState(text: string): SwapState {
   const lines = text.split('\n')
   const active = lines.flatMap((line) => {
     const [, path, kind, size] = /^(\/\S+)\s+(\S+)\s+(\d+)\s/.exec(line) ?? []
-    return path === undefined ? [] : [{ path: decode(path), kind: kind!, size_kb: Number(size) }]
+    return path === undefined ? [] : [{ path: decodeField(path), kind: kind!, size_kb: Number(size) }]
   })
   const file = lines.flatMap((line) => /^file (\d+)$/.exec(line)?.[1] ?? [])[0]
   const units = [...new Set(lines.flatMap((line) => /^unit (\S+)$/.exec(line)?.[1] ?? []))]

@@ -1,7 +1,7 @@
-import { createHmac } from 'node:crypto'
+import { createHmac, randomBytes } from 'node:crypto'
 import { readFile, stat } from 'node:fs/promises'
 import { ConnectError } from '../../transport.js'
-import { matchesPattern } from '../config/pattern.js'
+import { matchesList } from '../config/pattern.js'
 import { publicBlob } from '../keys/key-files.js'
 import { typeOfKey } from '../keys/wire.js'
 
@@ -50,14 +50,16 @@ export function knownHostName(address: string, port: number): string {
 export function matchesHost(entry: KnownHost, name: string): boolean {
   const [first] = entry.names
   if (first?.startsWith('|1|')) return hashedMatch(first, name)
-  let matched = false
-  for (const pattern of entry.names) {
-    const negated = pattern.startsWith('!')
-    if (!matchesPattern((negated ? pattern.slice(1) : pattern).toLowerCase(), name)) continue
-    if (negated) return false
-    matched = true
-  }
-  return matched
+  return matchesList(
+    entry.names.map((pattern) => pattern.toLowerCase()),
+    name,
+  )
+}
+
+/** Hashes a name as `|1|salt|hash`, as `ssh-keygen -H` and HashKnownHosts do. */
+export function hashedName(name: string): string {
+  const salt = randomBytes(20)
+  return `|1|${salt.toString('base64')}|${createHmac('sha1', salt).update(name).digest('base64')}`
 }
 
 function hashedMatch(hashed: string, name: string): boolean {

@@ -1,10 +1,10 @@
-import { createHash, createHmac, randomBytes } from 'node:crypto'
+import { createHash } from 'node:crypto'
 import { appendFileSync, closeSync, fstatSync, openSync, readSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { makeDirectory } from '../../../secrets/make-directory.js'
 import { ConnectError } from '../../transport.js'
 import { typeOfKey } from '../keys/wire.js'
-import type { KnownHost, KnownHostsCache } from './file.js'
+import { hashedName, type KnownHost, type KnownHostsCache } from './file.js'
 import {
   authorities,
   type HostKeySettings,
@@ -129,12 +129,6 @@ function record(settings: HostKeySettings, key: Buffer, cache: KnownHostsCache):
       'make the file writable, or add the key yourself',
     )
   }
-}
-
-/** Hashes a name as `|1|salt|hash`, for HashKnownHosts. */
-function hashedName(name: string): string {
-  const salt = randomBytes(20)
-  return `|1|${salt.toString('base64')}|${createHmac('sha1', salt).update(name).digest('base64')}`
 }
 
 /** Whether the file is empty or ends with a newline. */

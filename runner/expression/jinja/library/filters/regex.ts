@@ -3,7 +3,7 @@ import { toText } from '../../values/text.js'
 import { fail } from '../../values/values.js'
 import { type CallArguments, type Definition, define } from '../define.js'
 
-const flags = (given: CallArguments): string =>
+export const regexFlags = (given: CallArguments): string =>
   (given.flag('ignorecase') ? 'i' : '') + (given.flag('multiline') ? 'm' : '')
 
 /** Returns the name or number in `\1` or `\g<name>`. */
@@ -20,7 +20,7 @@ export const regexFilters: Readonly<Record<string, Definition>> = {
     return toText(value).replace(isPython ? /[-.*+?^${}()|[\]\\&~#\s]/g : /[.*^$[\]\\]/g, '\\$&')
   }),
   regex_findall: define('regex multiline ignorecase', (value, given) =>
-    findMatches(toRegex(given.get('regex'), `g${flags(given)}`), toText(value)).map((match) =>
+    findMatches(toRegex(given.get('regex'), `g${regexFlags(given)}`), toText(value)).map((match) =>
       match.length > 2 ? match.slice(1).map((group) => group ?? '') : (match.at(-1) ?? ''),
     ),
   ),
@@ -30,7 +30,7 @@ export const regexFilters: Readonly<Record<string, Definition>> = {
       given.number('count', 0),
       given.number('mandatory_count', 0),
     ]
-    const pattern = toRegex(given.get('pattern', ''), `g${flags(given)}`)
+    const pattern = toRegex(given.get('pattern', ''), `g${regexFlags(given)}`)
     const replacement = toReplacement(pattern, given.text('replacement'))
     const matches = findMatches(pattern, text).slice(0, maxCount > 0 ? maxCount : undefined)
     if (needed > 0 && matches.length !== needed)
@@ -38,7 +38,7 @@ export const regexFilters: Readonly<Record<string, Definition>> = {
     return substitute(text, matches, replacement)
   }),
   regex_search: define('regex * ignorecase multiline', (value, given) => {
-    const pattern = toRegex(given.get('regex'), flags(given))
+    const pattern = toRegex(given.get('regex'), regexFlags(given))
     const match = pattern.exec(toText(value))
     if (!match) return null
     return given.rest.length === 0
