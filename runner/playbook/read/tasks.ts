@@ -128,7 +128,7 @@ function readBlock(mapping: MappingNode, outer: ParseContext, reader: Reader): P
   }
 }
 
-type VarsLayer = 'role-vars' | 'block-vars' | 'task-vars' | 'include-params'
+type VarsLayer = 'play-vars' | 'role-vars' | 'block-vars' | 'task-vars' | 'include-params'
 
 /** Parses the `vars` of a mapping into a layer. */
 export function ownLayers(mapping: MappingNode, layer: VarsLayer, reader: Reader): Layer[] {
@@ -155,8 +155,9 @@ const actionOf: typeof readAction = (found, entry, mapping, defaults, reader) =>
   const read = (report: Report) => readAction(found, entry, mapping, defaults, { ...reader, report })
   const skipsCache = defaults.has(found.module.name) || reader.library.replaced !== undefined
   if (skipsCache) return read(reader.report)
-  const actions = actionsByModule.get(found.module) ?? reportingMemo(({ span }) => span.file)
-  actionsByModule.set(found.module, actions)
+  const actions = actionsByModule.getOrInsertComputed(found.module, () =>
+    reportingMemo(({ span }) => span.file),
+  )
   return actions(mapping, reader.report, read)
 }
 

@@ -1,7 +1,7 @@
-import { createHmac } from 'node:crypto'
+import { createHmac, randomBytes } from 'node:crypto'
 import { readFile, stat } from 'node:fs/promises'
 import { ConnectError } from '../../transport.js'
-import { matchesPattern } from '../config/pattern.js'
+import { matchesList } from '../config/pattern.js'
 import { publicBlob } from '../keys/key-files.js'
 import { typeOfKey } from '../keys/wire.js'
 
@@ -50,14 +50,16 @@ export function knownHostName(address: string, port: number): string {
 export function matchesHost(entry: KnownHost, name: string): boolean {
   const [first] = entry.names
   if (first?.startsWith('|1|')) return hashedMatch(first, name)
-  let matched = false
-  for (const pattern of entry.names) {
-    const negated = pattern.startsWith('!')
-    if (!matchesPattern((negated ? pattern.slice(1) : pattern).toLowerCase(), name)) continue
-    if (negated) return false
-    matched = true
-  }
-  return matched
+  return matchesList(
+    entry.names.map((pattern) => pattern.toLowerCase()),
+    name,
+  )
+}
+
+/** Hashes a name as `|1|salt|hash`, as `ssh-keygen -H` and HashKnownHosts do. */
+export function hashedName(name: string): string {
+  const salt = randomBytes(20)
+  return `|1|${salt.toString('base64')}|${createHmac('sha1', salt).update(name).digest('base64')}`
 }
 
 function hashedMatch(hashed: string, name: string): boolean {
@@ -79,11 +81,8 @@ export interface KnownHostsCache {
 
 export function knownHostsCache(): KnownHostsCache {
   const files = new Map<string, Promise<IndexedLines>>()
-  const load = (file: string): Promise<IndexedLines> => {
-    const known = files.get(file) ?? readKnownHosts(file).then(buildIndex)
-    files.set(file, known)
-    return known
-  }
+  const load = (file: string): Promise<IndexedLines> =>
+    files.getOrInsertComputed(file, () => readKnownHosts(file).then(buildIndex))
   return {
     linesFor: async (paths, name) =>
       (await Promise.all(paths.map(load))).flatMap((lines) => lines.lookup(name)),
@@ -105,11 +104,8 @@ function buildIndex(entries: readonly KnownHost[]): IndexedLines {
     const index = lines.push(entry) - 1
     if (entry.names.some((name) => /^\||[*?!]/.test(name))) patternEntries.push(index)
     else
-      for (const name of new Set(entry.names.map((each) => each.toLowerCase()))) {
-        const indexes = byName.get(name)
-        if (indexes) indexes.push(index)
-        else byName.set(name, [index])
-      }
+      for (const name of new Set(entry.names.map((each) => each.toLowerCase())))
+        byName.getOrInsert(name, []).push(index)
   }
   for (const entry of entries) add(entry)
   return {
