@@ -20,6 +20,10 @@
 - include_tasks: user/certificate.yaml
   when: "!k3s_person.revoke"
 
+- name: Name the step
+  set_fact: { tsplay_step: [revoke, <%= k3s_person.user %>] }
+  when: k3s_person.revoke && k3s_person_plan.deleted.length > 0
+
 - name: Delete bindings of the user
   k8s_manifest: { definition: <%= k3s_person_plan.deleted %>, state: absent, kubectl: <%= kube_kubectl %>, timeout: <%= 60 * cluster_timeout_factor %> }
   when: k3s_person_plan.deleted.length > 0

@@ -49,7 +49,9 @@ export async function person(cluster: Cluster): Promise<void> {
   assert.equal(await statusOf(cluster, userKubeconfig, 'create', 'shop'), '201')
   assert.equal(await statusOf(cluster, userKubeconfig, 'list', 'default'), '403')
   await cluster.changesNothing('kubeconfig', ...alice, 'role=edit')
-  await cluster.play('kubeconfig', 'user=alice', 'revoke=true')
+  const { output } = await cluster.tsplay(['kubeconfig', '--for-user', 'alice', '--revoke'])
+  assert.match(output, /revoke alice/)
+  assert.doesNotMatch(output, /Add the cluster/)
   assert.equal(await statusOf(cluster, userKubeconfig, 'list', 'shop'), '403')
 }
 
