@@ -90,6 +90,8 @@ export interface Variables {
   k3s_installation: { binary: string; data_dir: string; port: number }
   k3s_ipv6_only: boolean
   k3s_is_adopted: boolean
+  /** Whether the API answers, and lacks the node of this host. */
+  k3s_is_unregistered: boolean
   k3s_is_first_server: boolean
   k3s_is_voter: boolean
   k3s_join_address: string

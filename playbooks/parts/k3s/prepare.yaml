@@ -9,8 +9,8 @@
   any_errors_fatal: true
   roles: [k3s_cluster]
   tasks:
-    - include_role: { name: k3s_upgrade, tasks_from: not-installed }
-      when: [kube_operation.changes === 'version', facts.k3s.role === null]
+    - include_role: { name: k3s_upgrade, tasks_from: no-node }
+      when: [kube_operation.changes === 'version', facts.k3s.role === null || (!kube_is_server && k3s_is_unregistered)]
 
 - name: Prepare the nodes
   hosts: <%= k3s_hosts %>

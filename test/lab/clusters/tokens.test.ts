@@ -3,6 +3,7 @@ import {
   expectOwnTokens,
   reinstalledAgent,
   removedAgent,
+  returnedAgent,
   returnWithoutCertificates,
   savedToken,
   sharedToken,
@@ -49,4 +50,5 @@ it('restores data that knows neither the present token of the servers nor those 
 
 it('keeps a token that was saved before', () => savedToken(cluster))
 it('revokes the former token of a reinstalled agent', () => reinstalledAgent(cluster))
+it('leaves a removed agent out of an upgrade', () => returnedAgent(cluster))
 it('revokes the token of a removed agent', () => removedAgent(cluster))

@@ -72,6 +72,25 @@ export async function reinstalledAgent(cluster: LossyCluster): Promise<void> {
 const expectRevoked = (cluster: Cluster, token: string) =>
   eventually(async () => assert.equal(await answerTo(cluster, token, '/v1-k3s/config'), 401))
 
+/** An agent that was removed while it was off returns with its data. `upgrade` leaves it alone, and `apply` joins it. */
+export async function returnedAgent(cluster: LossyCluster): Promise<void> {
+  const [old, next] = cluster.lab.releases as [string, string]
+  const nodes = () => cluster.kubectl('get nodes --no-headers')
+  await cluster.cut(['agent-2'])
+  await eventually(async () => assert.match(await nodes(), /^agent-2 +NotReady/m))
+  await cluster.tsplay(['remove-node', 'agent-2', '--yes'])
+  await cluster.boot(['agent-2'])
+
+  const { output } = await cluster.tsplay(['upgrade', next, '--yes'])
+  assert.match(output, /the cluster has no node agent-2, so this host is skipped/)
+  assert.doesNotMatch(await nodes(), new RegExp(`agent-2|${RegExp.escape(old)}`))
+  assert.ok((await cluster.sh('agent-2', 'k3s --version')).includes(old))
+
+  cluster.set({ k3s_version: next })
+  await cluster.tsplay(['apply', '--yes'])
+  assert.match(await nodes(), new RegExp(`^agent-2 +Ready .*${RegExp.escape(next)}`, 'm'))
+}
+
 export async function removedAgent(cluster: Cluster): Promise<void> {
   const token = await tokenOf(cluster, 'agent-2')
   await cluster.tsplay(['remove-node', 'agent-2', '--yes'])

@@ -19,6 +19,7 @@ k3s_source_server: "<%= k3s_live_servers.includes(k3s_first_server) ? k3s_first_
 # Whether this installed server must join again, because it has lost its data or its etcd member.
 k3s_rejoins: >-
   <%= facts.k3s.role === 'server' && kube_api_host !== null && k3s_is_voter && !kube_known_node?.voter && ['reinstalled', 'expelled'].includes(k3s_condition) %>
+k3s_is_unregistered: <%= k3s_is_node && kube_api_host !== null && kube_known_node === null %>
 k3s_condition: <%= kubeCondition(kube_spec, kube_state, inventory_hostname) %>
 k3s_etcd_query: <%= k3sEtcdQuery(k3s_servers, inventory_hostname, hostvars) %>
 k3s_majority_stopped: <%= kube_api_host === null && k3sMajorityStopped({ k3s_has_etcd, k3s_servers, ansible_play_hosts, hostvars }) %>

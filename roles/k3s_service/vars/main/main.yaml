@@ -38,7 +38,7 @@ k3s_found:
   service: <%= vars.k3s_state %>
   release: <%= k3s_running %>
   files: <%= k3sOutdatedFiles(facts.k3s, kubeRestartReasons(hostvars[inventory_hostname], 'service'), vars.k3s_compared, k3s_release) %>
-  unregistered: <%= k3s_is_node && kube_api_host !== null && kube_known_node === null %>
+  unregistered: <%= k3s_is_unregistered %>
   rejoins: <%= !k3s_keeps_files && vars.k3s_rejoins === true %>
   started: <%= ansible_check_mode && vars.k3s_started_together?.changed === true %>
   runtime: "<%= k3s_keeps_files ? null : kubeRuntimeNeeds(hostvars[inventory_hostname]) %>"

@@ -9,6 +9,12 @@
 
 - name: Report that the host is skipped
   debug: { msg: "k3s is not installed, so this host is skipped. To add it, run <%= tsplayCommand('scale') %>" }
+  when: facts.k3s.role === null
+
+# A removal has revoked its token, so it would not start.
+- name: Report that the agent is skipped
+  debug: { msg: "the cluster has no node <%= k3s_node_name %>, so this host is skipped. To add it, run <%= tsplayCommand('apply') %>" }
+  when: facts.k3s.role !== null
 
 - name: Exclude the host from the upgrade
   group_by: { key: kube_spare }
