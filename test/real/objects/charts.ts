@@ -43,6 +43,34 @@ async function chartData(site: Site): Promise<void> {
   await expect.poll(() => site.uids(all), patiently).toEqual([])
 }
 
+async function scaledChart(site: Site): Promise<void> {
+  const sized = (replicas: number, whenScaled = 'Delete') => {
+    const set = database('queue', replicas)
+    Object.assign(set.spec, {
+      podManagementPolicy: 'Parallel',
+      persistentVolumeClaimRetentionPolicy: { whenDeleted: 'Delete', whenScaled },
+    })
+    return charts(site.chart('queue', [set]))
+  }
+  const all = 'pvc/data-queue-0 pvc/data-queue-1'
+  const owners = async (name: string): Promise<string[]> =>
+    ((await site.get(`pvc/${name}`)).metadata.ownerReferences ?? []).map(({ kind }) => kind)
+  await site.apply(sized(2, 'Retain'))
+  await expect.poll(() => site.uids(`${all} pod/queue-1`), patiently).toHaveLength(3)
+  const before = await site.uids(all)
+  expect(await site.apply(sized(1))).toContain('kubectl delete pvc -n default data-queue-1')
+  // The garbage collector has seen that the pod is gone.
+  await expect.poll(() => site.uids('pod/queue-1'), patiently).toEqual([])
+  await expect.poll(() => owners('data-queue-1'), patiently).toEqual(['Namespace'])
+  expect([await site.uids(all), await owners('data-queue-0')]).toEqual([before, ['StatefulSet']])
+  await site.expectEmptyPlan()
+  expect(await site.apply(sized(2))).not.toContain('is kept')
+  await expect.poll(() => owners('data-queue-1'), patiently).toEqual(['StatefulSet'])
+  expect(await site.uids(all)).toEqual(before)
+  await site.discard(sized(1))
+  await expect.poll(() => site.uids(all), patiently).toEqual([before[0]])
+}
+
 async function moves(site: Site): Promise<void> {
   const all = 'cm/moving pvc/moving'
   await site.apply(manifests(map('moving'), claim('moving'), map('leaving')))
@@ -87,4 +115,12 @@ async function kindsOfCharts(site: Site): Promise<void> {
   await site.expectEmptyPlan()
 }
 
-export const chartCases = { failedUpgrade, missingVersion, chartData, moves, renamedChart, kindsOfCharts }
+export const chartCases = {
+  failedUpgrade,
+  missingVersion,
+  chartData,
+  scaledChart,
+  moves,
+  renamedChart,
+  kindsOfCharts,
+}

@@ -19,7 +19,7 @@ import { policyWarnings } from './policy.js'
 import type { Deletion, Removals } from './removal/decide.js'
 import { discardAdvice } from './removal/verdict.js'
 import { planRemovals } from './removals.js'
-import { autoscalerWarnings, scalingLosses } from './replicas.js'
+import { autoscalerWarnings, type Hold, holdsOf, scalingLosses } from './replicas.js'
 import type { Situation } from './situation.js'
 import { planWaits, type Waits, waitFailures } from './waits.js'
 import { planWrites } from './writes.js'
@@ -45,6 +45,7 @@ export interface Plan {
   readonly early: readonly Write[]
   /** Objects that the upgrades of the charts must not delete. */
   readonly protects: readonly KubeObject[]
+  readonly holds: readonly Hold[]
   readonly charts: readonly ChartStep[]
   /** The files of extra_manifests that this run has changed. k3s applies them. */
   readonly awaited: Request['contents']
@@ -161,6 +162,7 @@ export function planOf(forecast: Forecast): Plan {
     ...postponedWarnings(postponed, blocking, forecast),
   ]
   const detached = detachedCharts(forecast, entries, removals)
+  const upgraded = charts.filter(upgrades).map(({ chart }) => chart)
   const waits = planWaits(forecast, entries)
   const lasting = [
     ...checked.lasting,
@@ -177,11 +179,8 @@ export function planOf(forecast: Forecast): Plan {
   ]
   return {
     ...{ entries, replaced, bases, early, charts, awaited, late, deleted, waits, detached },
-    protects: protectedObjects(
-      forecast,
-      entries,
-      charts.filter(upgrades).map(({ chart }) => chart),
-    ),
+    protects: protectedObjects(forecast, entries, upgraded),
+    holds: holdsOf(forecast, upgraded),
     forgotten: removals.forgotten,
     files: blocking ? [] : removals.files,
     changesRecord:

@@ -1,6 +1,6 @@
 import { type Problem, refusal } from 'tsplay/kit'
 import type { KubeObject } from '../../kubernetes/manifest.js'
-import { kindOf, reference } from '../kinds.js'
+import { isNamespace, kindOf, ownersOf, reference } from '../kinds.js'
 import type { Cluster } from '../state/cluster.js'
 import type { Write } from '../state/dry-run.js'
 import { ignoredPaths } from './fields.js'
@@ -16,6 +16,8 @@ interface ScalingSpec {
 
 const specOf = (object: KubeObject): ScalingSpec => (object.spec ?? {}) as ScalingSpec
 
+const isStatefulSet = (object: KubeObject): boolean => kindOf(object) === 'apps/StatefulSet'
+
 export const setsReplicas = (object: KubeObject): boolean => specOf(object).replicas !== undefined
 
 function claimsOf(set: KubeObject): string[] {
@@ -28,14 +30,63 @@ function claimsOf(set: KubeObject): string[] {
   )
 }
 
+/** Returns the number of the pod that a claim is for, if the claim is one of this StatefulSet. */
+function ordinalOf({ metadata: { name } }: KubeObject, set: KubeObject): number | undefined {
+  const [, stem, ordinal] = /^(.*)-(\d+)$/.exec(name) ?? []
+  const { volumeClaimTemplates = [] } = specOf(set)
+  return volumeClaimTemplates.some(({ metadata }) => stem === `${metadata.name}-${set.metadata.name}`)
+    ? Number(ordinal)
+    : undefined
+}
+
+/** Whether a claim is for one of the replicas that a StatefulSet wants. */
+function isInUse(claim: KubeObject, set: KubeObject): boolean {
+  const { replicas = 1, ordinals: { start = 0 } = {} } = specOf(set)
+  const ordinal = ordinalOf(claim, set) ?? -1
+  return ordinal >= start && ordinal < start + replicas
+}
+
+/** Whether Kubernetes deletes a claim of a StatefulSet together with its pod. */
+export const isCondemned = (claim: KubeObject, set: KubeObject | undefined): boolean =>
+  set !== undefined &&
+  specOf(set).persistentVolumeClaimRetentionPolicy?.whenScaled === 'Delete' &&
+  !isInUse(claim, set)
+
 /** Returns the claims that Kubernetes deletes, if they exist, when a write scales a StatefulSet down. */
-export function scaledClaims({ object, live, predicted = object }: Write): KubeObject[] {
-  const policy = specOf(predicted).persistentVolumeClaimRetentionPolicy?.whenScaled
-  if (!live || kindOf(object) !== 'apps/StatefulSet' || policy !== 'Delete') return []
-  const remaining = claimsOf(predicted)
-  return claimsOf(live)
-    .filter((name) => !remaining.includes(name))
-    .map((name) => reference('v1', 'PersistentVolumeClaim', name, object.metadata.namespace))
+export const scaledClaims = ({ object, live, predicted = object }: Write): KubeObject[] =>
+  live && isStatefulSet(object)
+    ? claimsOf(live)
+        .map((name) => reference('v1', 'PersistentVolumeClaim', name, object.metadata.namespace))
+        .filter((claim) => isCondemned(claim, predicted))
+    : []
+
+/** A claim that must outlive an upgrade of the chart of its StatefulSet. */
+export interface Hold {
+  readonly set: KubeObject
+  readonly claim: KubeObject
+}
+
+export const isHeld = (claim: KubeObject | undefined): boolean =>
+  claim !== undefined && ownersOf(claim).some(isNamespace)
+
+/** Returns the claims in use, whatever their policy, which the same upgrade may change. Adds those that an earlier run has left held. */
+export function holdsOf({ request, cluster }: Situation, charts: readonly KubeObject[]): Hold[] {
+  const claims = Map.groupBy(
+    cluster
+      .all()
+      .filter((live) => kindOf(live) === '/PersistentVolumeClaim' && !live.metadata.deletionTimestamp),
+    ({ metadata }) => metadata.namespace,
+  )
+  const sets = new Set(charts.flatMap(cluster.renderedBy).flatMap((object) => cluster.get(object) ?? []))
+  return [...sets]
+    .filter(isStatefulSet)
+    .flatMap((set) =>
+      (claims.get(set.metadata.namespace) ?? [])
+        .filter((claim) =>
+          isHeld(claim) ? ordinalOf(claim, set) !== undefined : !request.discard_data && isInUse(claim, set),
+        )
+        .map((claim) => ({ set, claim })),
+    )
 }
 
 export const scalingLosses = (write: Write, cluster: Cluster): string[] =>

@@ -11,6 +11,7 @@ import type { Write } from '../state/dry-run.js'
 import { noNode } from '../state/jobs.js'
 import type { StoredRecord } from '../state/record.js'
 import { installCharts, uninstallCharts } from './charts.js'
+import { holdClaims, releaseClaims } from './claims.js'
 import { interrupted, type Outcome } from './controller.js'
 import { readSituation } from './forecast.js'
 import type { JobWatch } from './job-watch.js'
@@ -67,6 +68,7 @@ export async function change(
     (live) => !isKeptByHelm(live) || live.metadata.annotations?.[protectedAnnotation],
   )
   await mark(client, 'annotate', marked, { [keepAnnotation]: 'keep', [protectedAnnotation]: 'true' })
+  await holdClaims(execution, plan.holds)
   const readDropped = async (): Promise<KubeObject[]> =>
     droppedIn(await readSituation(client, request, record))
   for (const [step, outcome] of await installCharts(execution, plan.charts, readDropped))
@@ -85,6 +87,10 @@ export async function change(
     'annotate',
     marked.filter((live) => !isAtRisk(live)),
     { [keepAnnotation]: undefined, [protectedAnnotation]: undefined },
+  )
+  await releaseClaims(
+    execution,
+    plan.holds.filter(({ set }) => !isAtRisk(set)),
   )
   const errors = chartErrors(execution, outcomes)
   const late = someOf(objectsOf(plan.late).map(execution.cluster.labelOf))
