@@ -25,8 +25,8 @@ const alias = {
 
 /** Delays the optimizing compiler as the built program does. */
 const execArgv = (v8Flags[Number.parseInt(process.versions.node, 10)] ?? [])
-  .filter(([name]) => !name.startsWith('heap-'))
-  .map(([name, , tuned]) => `--${name}=${tuned}`)
+  .map(([, tuned]) => tuned)
+  .filter((flag) => flag.includes('turbofan'))
 
 export const unit = {
   alias,

@@ -1,28 +1,19 @@
 import { createRequire } from 'node:module'
-import { getHeapStatistics, setFlagsFromString } from 'node:v8'
-import { uploadCount } from '../../runner/transport/session/upload-count.js'
+import { setFlagsFromString } from 'node:v8'
 
-type Flag = readonly [name: string, usual: number, tuned: number]
+type Flag = readonly [usual: string, tuned: string]
 
-/** By default, V8 lets the heap grow to four times its live data before it collects. */
-const heapGrowth: Flag = ['heap-growing-percent', 0, 30]
-
-/**
- * Returns the growth for a heap of this size during an upload, in percent. Its buffers count as growth, and up to 32 MiB of them
- * pile up between two minor collections. With less room, each such pile would start a full collection.
- * A large heap gets no more room, because it sets the peak of a run on many hosts.
- */
-export function growthOf(heapBytes: number): number {
-  const mebibytes = heapBytes / 2 ** 20
-  return mebibytes < 80 ? Math.round((100 * 48) / mebibytes) : heapGrowth[2]
-}
-
-/**
- * The V8 flags by Node.js major version. The first delays the optimizing compiler, which costs a short run more CPU time than it
- * saves. V8 prints an error for an unknown flag, so other versions keep their defaults.
- */
+/** The V8 flags by Node.js major version. V8 prints an error for an unknown flag, so other versions keep their defaults. */
 export const v8Flags: Readonly<Record<string, readonly Flag[]>> = {
-  26: [['invocation-count-for-turbofan', 3000, 30_000], heapGrowth],
+  26: [
+    // The optimizing compiler costs a short run more CPU time than it saves.
+    ['--invocation-count-for-turbofan=3000', '--invocation-count-for-turbofan=30000'],
+    // By default, the heap grows to four times its live data, which sets the peak of a run on many hosts.
+    ['--heap-growing-percent=0', '--heap-growing-percent=30'],
+    // By default, the buffers of an upload start a full collection every 30 MB.
+    ['--no-external-memory-accounted-in-global-limit', '--external-memory-accounted-in-global-limit'],
+    ['--external-memory-max-growing-factor=1.3', '--external-memory-max-growing-factor=4'],
+  ],
 }
 
 /** The modules of Node.js that most runs load. They come with compiled code too. */
@@ -36,14 +27,8 @@ export function tuneV8(): () => void {
   const flags = v8Flags[Number.parseInt(process.versions.node, 10)] ?? []
   const load = createRequire(import.meta.url)
   for (const name of nodeModules) load(`node:${name}`)
-  for (const [name, , tuned] of flags) setFlagsFromString(`--${name}=${tuned}`)
-  const adjust = (uploads: unknown): void => {
-    const growth = uploads === 0 ? heapGrowth[2] : growthOf(getHeapStatistics().used_heap_size)
-    setFlagsFromString(`--${heapGrowth[0]}=${growth}`)
-  }
-  if (flags.includes(heapGrowth)) uploadCount.subscribe(adjust)
+  for (const [, tuned] of flags) setFlagsFromString(tuned)
   return () => {
-    uploadCount.unsubscribe(adjust)
-    for (const [name, usual] of flags) setFlagsFromString(`--${name}=${usual}`)
+    for (const [usual] of flags) setFlagsFromString(usual)
   }
 }

@@ -20,7 +20,6 @@ import { sameGroups } from './same-groups.js'
 import type { Session, SessionOptions } from './session.js'
 import { ShellScheduler } from './shell-choice.js'
 import { uploadFile, uploadInChunks } from './upload.js'
-import { countUpload } from './upload-count.js'
 
 /** Options of a host connection. Tests override the output limit and the grace period. */
 export type ConnectionOptions = Pick<
@@ -133,7 +132,7 @@ export class HostConnection implements Connection {
       const session = await this.#session(options.become)
       session.removeOnExit(path)
       try {
-        const outcome = await countUpload(() => this.#send(content, path, options))
+        const outcome = await this.#send(content, path, options)
         // A failed upload wrote nothing, so an existing file at this path must not be removed.
         if (outcome.kind === 'exited' && outcome.code !== 0) session.cancelRemoval(path)
         else if (outcome.kind !== 'exited') await this.#removePartialUpload(path, options.become)
