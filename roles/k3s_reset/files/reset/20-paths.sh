@@ -97,7 +97,8 @@ deletable() {
 
 # Never deletes across a mount point, because mounted data may not belong to k3s.
 remove_file() {
-  if contains_mount "$1" "$(mount_points)"; then
+  if [ ! -d "$1" ]; then rm -f -- "$1"
+  elif contains_mount "$1" "$(mount_points)"; then
     echo "not removed, because something is mounted below it: $1" >&2
   elif rm --help 2>&1 | grep -q one-file-system; then rm -rf --one-file-system -- "$1"
   else rm -rf -- "$1"; fi
