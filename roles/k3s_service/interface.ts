@@ -7,6 +7,12 @@ export interface Params {
   /** Whether to start k3s without waiting for the node. Default: false. */
   k3s_start_only?: boolean
   k3s_keeps_files?: boolean
+  /** Whether this run starts the binary that it installs. Default: false. */
+  k3s_starts_next?: boolean
+  /** The packaged charts whose first pods are still to come. Default: none. */
+  k3s_awaited_charts?: readonly string[]
+  /** Whether a later call wakes the Job that must wait for another. Default: false. */
+  k3s_wakes_again?: boolean
 
   k3s_release_asked?: Text
   k3s_images?: readonly string[]
@@ -18,6 +24,10 @@ export interface Results {
   k3s_due: Due
   /** The name of the node, if this run has started it for the first time. */
   k3s_new_node: string
+  /** Whether this run has started the node without waiting for it. */
+  k3s_started_early: boolean
+  /** Whether the node is Ready, but await-start.yaml must still wait for its service. */
+  k3s_start_is_open: boolean
 
   /** Set once the files of the release are on the host. */
   k3s_at_hand: boolean

@@ -20,6 +20,8 @@ export interface Params {
   /** Starts the node again with its restored files. */
   kube_resume: TaskFile
   kube_since?: number | null
+  /** Whether `kube_apply` has already seen what the turn waits for. Default: false. */
+  kube_seen_ready?: boolean
   kube_checkpoint?: Checkpoint | null
   /** The turn of this host in the play's phase. kube_common computes it. */
   kube_planned_turn?: Turn | null

@@ -16,7 +16,7 @@
       when: kube_operation.changes === 'none'
 
     - import_role: { name: kube_node }
-      vars: { kube_nodes_are_current: "<%= !kubeHasSteps(vars.kube_plan ?? {}) %>" }
+      vars: { kube_nodes_are_current: "<%= ansible_check_mode || !kubeHasSteps(vars.kube_plan ?? {}) %>" }
 
     - import_role: { name: kube_plan, tasks_from: checks }
       when: &all kube_operation.changes === 'all'
@@ -24,8 +24,20 @@
     - include_role: { name: kube_addons, tasks_from: traefik/hand-over }
       when: [*all, inventory_hostname === k3s_manifest_host && !ansible_check_mode]
 
+    - include_role: { name: k3s_service, tasks_from: wake-pods }
+      vars:
+        k3s_awaited_charts: "<%= k3s_checks_network_early ? k3sHelmController(k3s_helm_controller, k3s_disabled, k3s_server_settings).charts : [] %>"
+        k3s_wakes_again: <%= k3s_checks_network_early %>
+      when: [*all, &new "k3sNewNodes(ansible_play_hosts, hostvars).length > 0"]
+
     - include_role: { name: kube_verify, tasks_from: network }
       when: [*all, kube_checks_network && k3s_checks_network_early]
+
+    - include_role: { name: k3s_service, tasks_from: wake-pods }
+      when: [*all, *new, k3s_checks_network_early]
+
+    - include_role: { name: k3s_service, tasks_from: await-start }
+      when: [*all, vars.k3s_start_is_open === true]
 
     - include_role: { name: kube_addons, tasks_from: asked }
       when: *all

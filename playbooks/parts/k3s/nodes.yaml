@@ -64,8 +64,9 @@
   tasks:
     - import_role: { name: k3s_agent, tasks_from: *tasks }
 
+# Otherwise addons.yaml does this, after the work that needs no pods.
 - name: Start the first pods of new nodes
-  hosts: <%= k3sNewNodes(groups.all, hostvars) %>
+  hosts: "<%= kube_operation.changes === 'joins' ? k3sNewNodes(groups.all, hostvars) : [] %>"
   become: true
   gather_facts: false
   tasks:

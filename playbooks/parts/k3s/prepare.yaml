@@ -33,7 +33,7 @@
     - { role: firewall, when: *all }
   tasks:
     - import_role: { name: k3s_service, tasks_from: binary }
-      vars: { tsplay_topic: release }
+      vars: { tsplay_topic: release, k3s_starts_next: <%= k3s_is_first_server || !k3s_starts_early %> }
 
     - include_role: { name: k3s_upgrade, tasks_from: settings }
       when: [*version, vars.k3s_needed_kubelet_args?.length > 0]
@@ -48,8 +48,9 @@
     - include_role: { name: k3s_cluster, tasks_from: start-together }
       when: [*all, kube_is_server && k3s_majority_stopped]
 
+    # These have time while the first server starts.
     - include_role: { name: k3s_service, tasks_from: binary/unpack }
-      when: [*all, k3s_starts_early]
+      when: [*all, k3s_starts_early && !k3s_is_first_server]
 
     - name: Select the nodes of a new cluster
       group_by: { key: k3s_new_cluster }

@@ -31,6 +31,7 @@ export const k3sJoinToken = defineModule({
     examples: ['- k3s_join_token: { node: agent-1, kubectl: k3s kubectl }\n  no_log: true\n  register: join'],
   },
   args,
+  canOverlap: true,
   async probe(host, { node, token, kubectl, timeout }: Args) {
     const found = await getKind({ host, kubectl: kubectlLine(kubectl), timeout }, [
       'secrets',
@@ -43,16 +44,18 @@ export const k3sJoinToken = defineModule({
       found: found ?? [],
     }
   },
-  diff({ node, ttl }, { token, found }) {
+  diff({ node, ttl, token: given }, { token, found }) {
     const secret = secretOf(token, node, ttl, Date.now())
     const names = [...new Set([secret, ...found].map(({ metadata }) => metadata.name))]
     const expires = [secret, ...found].some(({ data }) => 'expiration' in Object(data))
     if (found.length === 1 && names.length === 1 && !expires) return undefined
-    return { summary: [`register the join token of ${node}`], data: { secret, names } }
+    const former = given === null && found.length === 0 ? [] : names
+    return { summary: [`register the join token of ${node}`], data: { secret, former } }
   },
-  async apply(host, { kubectl, timeout }, { data: { secret, names } }) {
+  async apply(host, { kubectl, timeout }, { data: { secret, former } }) {
     const client = { host, kubectl: kubectlLine(kubectl), timeout }
-    await mustKubectl(client, ['delete', 'secret', ...names, namespace, '--ignore-not-found'])
+    if (former.length > 0)
+      await mustKubectl(client, ['delete', 'secret', ...former, namespace, '--ignore-not-found'])
     await mustKubectl(client, ['create', '-f', '-'], [secret])
     return {}
   },

@@ -9,6 +9,8 @@
   delegate_to: <%= k3s_join_token_host %>
   no_log: true
   register: k3s_join_token
+  # Nothing has checked a single new server yet. If it has crashed, its own turn reports why.
+  failed_when: k3s_join_token.failed && !(vars.k3s_start_only === true && k3s_early_servers.length === 1)
   until: "!k3s_join_token.failed"
   retries: <%= 10 * cluster_timeout_factor %>
   delay: 2

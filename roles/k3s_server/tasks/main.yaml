@@ -12,6 +12,7 @@
 
 - name: Install the k3s binary, unless an earlier play has
   include_role: { name: k3s_service, tasks_from: binary }
+  vars: { k3s_starts_next: true }
   when: vars.k3s_at_hand === undefined
 
 - name: Read the cluster's token from a running server

@@ -31,9 +31,12 @@
   include_tasks: switch.yaml
   when: k3s_due.start !== null
 
+- include_tasks: early-agent.yaml
+  when: [vars.k3s_started_early === true, "!kube_is_server && !k3s_restart", k3s_due.start !== null, kube_turn.wait !== null]
+
 - name: Start or restart k3s
   include_tasks: start.yaml
-  when: k3s_due.start !== null
+  when: k3s_due.start !== null && vars.k3s_start_is_open !== true
 
 # Also runs if an earlier run has started k3s, and then failed here.
 - name: Compare the cgroup drivers
@@ -41,7 +44,7 @@
   vars: { cgroup_asked_host: <%= kube_turn.wait.host %> }
   when: k3s_is_node && kube_turn.wait !== null && k3s_drivers_may_differ && !ansible_check_mode
 
-# A crash loop starts the rollback early. kube_saves: the node has files for a rollback. kube_since: the time of its restart.
+# A crash loop starts the rollback early.
 - name: Check that k3s keeps running
   include_tasks: watch.yaml
-  when: [kube_saves, kube_since !== null, kube_turn.wait !== null]
+  when: k3s_watches

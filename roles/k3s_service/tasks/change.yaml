@@ -23,6 +23,9 @@
     kube_undo: { role: k3s_service, tasks: failed }
     kube_checkpoint: "<%= facts.k3s.role === null || k3s_found.rejoins ? null : k3sCheckpoint(k3s_layout, facts.k3s, k3s_loaded_lines, k3s_due.change) %>"
     kube_since: "<%= k3s_due.start === null || (vars.k3s_started_early && facts.k3s.role === null) ? null : vars.k3s_started.began ?? null %>"
+    # The node has files for a rollback, and was restarted.
+    k3s_watches: <%= kube_saves && kube_since !== null && kube_turn.wait !== null %>
+    kube_seen_ready: "<%= k3s_watches ? vars.k3s_watched?.msg === undefined : vars.k3s_start_is_open === true %>"
 
 - import_tasks: new-node.yaml
 

@@ -33,3 +33,4 @@
 
 - name: Install k3s-killall.sh and the uninstall script
   import_role: { name: k3s_service, tasks_from: scripts }
+  when: vars.k3s_start_only !== true

@@ -9,6 +9,7 @@
     - import_tasks: start.yaml
 
     # k3s reports startup before the kubelet parses its arguments. Servers that join with an invalid one would break etcd quorum.
+    # Agents do not wait: one that registers after the controllers have started can need 30 s for a heartbeat.
     - name: Wait until the first server is Ready
       k8s_wait:
         api: true
@@ -18,7 +19,7 @@
         kubectl: <%= k3s_kubectl %>
         timeout: <%= k3s_ready_timeout %>
         sleep: 0.5
-      when: k3s_api_servers.includes(inventory_hostname)
+      when: k3s_api_servers.includes(inventory_hostname) && k3s_early_servers.length > 1
   rescue:
     - import_tasks: failed.yaml
 

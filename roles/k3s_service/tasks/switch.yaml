@@ -7,6 +7,9 @@
       file: { path: '<%= k3s_binary_path %>-<%= facts.k3s.installed %>', src: <%= k3s_binary_path %>, state: hard, force: true }
       when: facts.k3s.installed !== null && facts.k3s.installed !== k3s_release
 
+    - include_tasks: binary/unpack.yaml
+      when: facts.k3s.role !== null && facts.k3s.installed !== k3s_release
+
     - include_role: { name: k3s_upgrade, tasks_from: database }
       when:
         - k3s_upgrade_snapshot && facts.k3s.role === 'server' && !k3s_has_etcd && !k3s_external_database

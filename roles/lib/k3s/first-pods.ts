@@ -40,3 +40,14 @@ export function firstPods(pods: readonly KubeObject[], nodes: readonly string[])
   const namesOf = (some: readonly KubeObject[]) => some.map(({ metadata }) => metadata.name)
   return { waiting: namesOf(waiting), due: namesOf(due) }
 }
+
+/** Returns the charts whose Job has no pod on a node yet. In a new cluster, the controllers start seconds after the API. */
+export const unstartedCharts = (podsAndJobs: readonly KubeObject[], charts: readonly string[]): string[] =>
+  charts.filter(
+    (chart) =>
+      !podsAndJobs.some(
+        (each) =>
+          (labelsOf(each)[chartLabel] === chart && Object(each.spec).nodeName) ||
+          (each.metadata.name === `helm-install-${chart}` && Object(each.status).succeeded),
+      ),
+  )

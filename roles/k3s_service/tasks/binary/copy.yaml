@@ -2,17 +2,25 @@
   file: { path: '<%= k3s_data_dir %>/agent/images', state: directory, mode: '0755' }
   when: k3s_images.length > 0
 
-- name: Copy k3s and its images
-  copy:
+- name: Copy k3s
+  copy: &file
     src: <%= item.src %>
     dest: <%= item.dest %>
     mode: <%= item.mode %>
     owner: root
     group: root
     validate: <%= item.validate ?? omit %>
-  loop: <%= k3s_release_copies %>
+  loop: <%= k3s_release_copies.slice(0, 1) %>
   loop_control: { label: <%= item.dest %> }
   register: k3s_copied
+
+- include_tasks: unpack.yaml
+  when: k3s_unpacks_now
+
+- name: Copy the images of k3s
+  copy: *file
+  loop: <%= k3s_release_copies.slice(1) %>
+  loop_control: { label: <%= item.dest %> }
 
 - name: Request a restart for the binary
   kube_restart_reason: { names: [the binary] }

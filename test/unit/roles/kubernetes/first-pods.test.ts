@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { firstPods } from '../../../../roles/lib/k3s/first-pods.js'
+import { firstPods, unstartedCharts } from '../../../../roles/lib/k3s/first-pods.js'
 import type { KubeObject } from '../../../../roles/lib/kubernetes/manifest.js'
 
 const pod = (name: string, labels: object, status: object = {}, nodeName = 'new'): KubeObject => ({
@@ -38,4 +38,23 @@ it.each([
   const found = firstPods([helm('traefik'), helm('traefik-crd', status)], ['new'])
   expect(found.due).toEqual(due)
   expect(found.waiting).toContain('traefik')
+})
+
+const job = (status: object): KubeObject => ({
+  apiVersion: 'batch/v1',
+  kind: 'Job',
+  metadata: { name: 'helm-install-traefik', labels: { 'helmcharts.helm.cattle.io/chart': 'traefik' } },
+  spec: {},
+  status,
+})
+
+it.each([
+  ['nothing', [], ['traefik']],
+  ['a Job without a pod', [job({})], ['traefik']],
+  ['a pod without a node', [job({ active: 1 }), { ...helm('traefik'), spec: {} }], ['traefik']],
+  ['the pod of another chart', [helm('traefik-crd')], ['traefik']],
+  ['a pod on a node', [helm('traefik')], []],
+  ['a finished Job', [job({ succeeded: 1 })], []],
+])('tells from %s whether the pod of a chart is still to come', (_, found, expected) => {
+  expect(unstartedCharts(found, ['traefik'])).toEqual(expected)
 })

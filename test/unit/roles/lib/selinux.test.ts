@@ -31,11 +31,11 @@ it.each([true, false])('unpacks k3s before its service starts unless SELinux is 
   const { events } = await play(
     `- hosts: all
   gather_facts: false
-  vars: { node_prep_is_selinux: ${isOn}, k3s_is_first_server: <%= own === 1 %>, k3s_unpack_arguments: [--version], cluster_timeout_factor: 1 }
+  vars: { k3s_has_selinux: ${isOn}, k3s_data_dir: /data, k3s_release_path: /bin/k3s }
   tasks: [{ import_tasks: ${resolve('roles/k3s_service/tasks/binary/unpack.yaml')} }]
 `,
     { hosts: 2 },
   )
   const results = events.flatMap((event) => (event.type === 'host_finished' ? event.result.status : []))
-  expect(results.filter((status) => status === 'skipped')).toHaveLength(isOn ? 4 : 2)
+  expect(results.filter((status) => status === 'skipped')).toHaveLength(isOn ? 2 : 0)
 })
