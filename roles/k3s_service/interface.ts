@@ -11,8 +11,8 @@ export interface Params {
   k3s_starts_next?: boolean
   /** The packaged charts whose first pods are still to come. Default: none. */
   k3s_awaited_charts?: readonly string[]
-  /** Whether a later call wakes the Job that must wait for another. Default: false. */
-  k3s_wakes_again?: boolean
+  /** Whether first-pods.yaml checks the pod network. */
+  k3s_checks_network_early: boolean
 
   k3s_release_asked?: Text
   k3s_images?: readonly string[]
@@ -26,8 +26,6 @@ export interface Results {
   k3s_new_node: string
   /** Whether this run has started the node without waiting for it. */
   k3s_started_early: boolean
-  /** Whether the node is Ready, but await-start.yaml must still wait for its service. */
-  k3s_start_is_open: boolean
 
   /** Set once the files of the release are on the host. */
   k3s_at_hand: boolean

@@ -24,20 +24,10 @@
     - include_role: { name: kube_addons, tasks_from: traefik/hand-over }
       when: [*all, inventory_hostname === k3s_manifest_host && !ansible_check_mode]
 
-    - include_role: { name: k3s_service, tasks_from: wake-pods }
+    - include_role: { name: k3s_service, tasks_from: first-pods }
       vars:
         k3s_awaited_charts: "<%= k3s_checks_network_early ? k3sHelmController(k3s_helm_controller, k3s_disabled, k3s_server_settings).charts : [] %>"
-        k3s_wakes_again: <%= k3s_checks_network_early %>
-      when: [*all, &new "k3sNewNodes(ansible_play_hosts, hostvars).length > 0"]
-
-    - include_role: { name: kube_verify, tasks_from: network }
-      when: [*all, kube_checks_network && k3s_checks_network_early]
-
-    - include_role: { name: k3s_service, tasks_from: wake-pods }
-      when: [*all, *new, k3s_checks_network_early]
-
-    - include_role: { name: k3s_service, tasks_from: await-start }
-      when: [*all, vars.k3s_start_is_open === true]
+      when: [*all, "k3sNewNodes(ansible_play_hosts, hostvars).length > 0"]
 
     - include_role: { name: kube_addons, tasks_from: asked }
       when: *all

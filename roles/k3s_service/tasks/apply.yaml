@@ -32,7 +32,7 @@
   when: k3s_due.start !== null
 
 - include_tasks: early-agent.yaml
-  when: [vars.k3s_started_early === true, "!kube_is_server && !k3s_restart", k3s_due.start !== null, kube_turn.wait !== null]
+  when: [vars.k3s_started_early === true, vars.k3s_new_node !== undefined, "!kube_is_server && !k3s_restart", k3s_due.start !== null, kube_turn.wait !== null]
 
 - name: Start or restart k3s
   include_tasks: start.yaml
@@ -47,4 +47,4 @@
 # A crash loop starts the rollback early.
 - name: Check that k3s keeps running
   include_tasks: watch.yaml
-  when: k3s_watches
+  when: ["!ansible_check_mode", k3s_watches]

@@ -6,6 +6,6 @@
   failed_when: false
   register: k3s_early_node
 
-- name: Leave the wait for the service to await-start.yaml
+- name: Leave the wait for the service to first-pods.yaml
   set_fact: { k3s_start_is_open: true }
   when: k3s_early_node.msg === undefined

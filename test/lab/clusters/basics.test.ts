@@ -150,6 +150,9 @@ describe('the firewall', () => {
     expect(rules.stdout).not.toContain(addressOf('agent-2'))
     expect(rules.stdout).toContain(addressOf('agent-1'))
     expect(rules.stdout).toContain('# mine')
+    // Without its rules, the node does not stay Ready.
+    expect(failures(await play(lab.inventoryPath, 'cluster'))).toBe('')
+    expect((await lab.exec('server-1', 'sudo ufw status')).stdout).toContain(addressOf('agent-2'))
   })
 
   it('removes no rules in a run with --limit', async () => {

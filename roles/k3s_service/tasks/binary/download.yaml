@@ -25,3 +25,6 @@
 - name: Request a restart for the binary
   kube_restart_reason: { names: [the binary] }
   when: k3s_fetched.changed
+
+- include_tasks: unpack.yaml
+  when: k3s_unpacks_now

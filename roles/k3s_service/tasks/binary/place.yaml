@@ -12,9 +12,6 @@
 - include_tasks: download.yaml
   when: airgap_dir === null && (k3s_release === null || facts.k3s.installed !== k3s_release)
 
-- include_tasks: unpack.yaml
-  when: k3s_unpacks_now
-
 # If another release is already installed, k3s_service switches to the new one when it restarts the node.
 - name: Activate the release
   file: { path: <%= k3s_binary_path %>, src: <%= k3s_release_path %>, state: hard, force: true }

@@ -7,4 +7,3 @@
   changed_when: false
   failed_when: false
   when: "!k3s_has_selinux && !ansible_check_mode"
-  register: k3s_unpacking

@@ -25,4 +25,4 @@ k3s_release_copies: >-
   <%= k3sReleaseCopies({ k3s_airgap_files: vars.k3s_airgap_files, k3s_release_path, k3s_validate_command, k3s_images, k3s_data_dir, k3s_bin_dir }) %>
 
 k3s_has_selinux: <%= facts.selinux !== 'disabled' %>
-k3s_unpacks_now: <%= vars.k3s_starts_next === true && facts.k3s.role === null && vars.k3s_unpacking === undefined %>
+k3s_unpacks_now: <%= vars.k3s_starts_next === true && facts.k3s.role === null %>
