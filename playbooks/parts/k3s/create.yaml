@@ -17,11 +17,10 @@
   any_errors_fatal: true
   roles: [{ role: k3s_agent, vars: { k3s_start_only: true } }]
 
-# Further servers take long to join. Meanwhile, the kubelet's own retry would start both Jobs of Traefik at once.
+# The first server may have its pods already. The kubelet's own retry would start both Jobs of Traefik at once.
 - name: Start the first pods of a new cluster
   hosts: <%= k3sNewNodes(groups.all, hostvars) %>
   become: true
   gather_facts: false
   tasks:
-    - import_role: { name: k3s_service, tasks_from: wake-pods }
-      when: k3s_early_servers.length > 1
+    - include_role: { name: k3s_service, tasks_from: wake-pods }
