@@ -24,8 +24,14 @@
   when: k3s_found.rejoins && !ansible_check_mode
 
 - name: Let the agent register again with its token
-  include_tasks: drop-certificate.yaml
   when: k3s_found.unregistered && facts.k3s.role === 'agent' && !ansible_check_mode
+  block:
+    # The running agent could get a new certificate, and be restarted before it has its node.
+    - name: Stop k3s
+      service: { name: "<%= facts.k3s.unit ?? k3s_unit %>", state: stopped }
+      when: k3s_due.start === 'restart'
+
+    - include_tasks: drop-certificate.yaml
 
 - name: Switch to the wanted binary
   include_tasks: switch.yaml

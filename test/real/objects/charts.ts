@@ -1,6 +1,6 @@
 import { expect } from 'vitest'
 import { manifests, patiently } from './manifests.js'
-import { claim, crd, custom, database, map } from './samples.js'
+import { claim, crd, custom, database, map, workload } from './samples.js'
 import type { Site } from './site.js'
 
 export const charts = (...items: object[]) => ({ cluster_charts: items })
@@ -45,16 +45,17 @@ async function chartData(site: Site): Promise<void> {
 
 async function scaledChart(site: Site): Promise<void> {
   const sized = (replicas: number, whenScaled = 'Delete') => {
-    const set = database('queue', replicas)
-    Object.assign(set.spec, {
+    const set = workload('StatefulSet', 'queue', {
+      replicas,
       podManagementPolicy: 'Parallel',
       persistentVolumeClaimRetentionPolicy: { whenDeleted: 'Delete', whenScaled },
+      volumeClaimTemplates: [claim('data')],
     })
     return charts(site.chart('queue', [set]))
   }
   const all = 'pvc/data-queue-0 pvc/data-queue-1'
   const owners = async (name: string): Promise<string[]> =>
-    ((await site.get(`pvc/${name}`)).metadata.ownerReferences ?? []).map(({ kind }) => kind)
+    ((await site.get(`pvc/${name}`)).metadata.ownerReferences ?? []).map(({ kind }: { kind: string }) => kind)
   await site.apply(sized(2, 'Retain'))
   await expect.poll(() => site.uids(`${all} pod/queue-1`), patiently).toHaveLength(3)
   const before = await site.uids(all)
