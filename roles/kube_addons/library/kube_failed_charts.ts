@@ -18,14 +18,14 @@ import { loadRecord } from 'tsplay/roles/lib/objects/run/record.js'
 import { hasSecretValues } from 'tsplay/roles/lib/objects/secrets/chart-secrets.js'
 import { Cluster } from 'tsplay/roles/lib/objects/state/cluster.js'
 import { readHeads } from 'tsplay/roles/lib/objects/state/heads.js'
-import { jobError, jobOf, readJobs } from 'tsplay/roles/lib/objects/state/jobs.js'
+import { jobError, jobName, jobOf, readJobs } from 'tsplay/roles/lib/objects/state/jobs.js'
 import { listHelmCharts, readMore } from 'tsplay/roles/lib/objects/state/survey.js'
 
 /** Helm creates a missing object again in any upgrade. */
 function repairOf(chart: KubeObject): string {
   const { name, namespace } = chart.metadata
   return isHelmChart(chart)
-    ? `kubectl delete job -n ${namespace} helm-install-${name}`
+    ? `kubectl delete job -n ${namespace} ${jobName(name)}`
     : `helm rollback -n ${namespace} ${name} ${chart.revision} --no-hooks`
 }
 

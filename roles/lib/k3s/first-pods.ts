@@ -1,5 +1,6 @@
 import type { KubeObject } from '../kubernetes/manifest.js'
 import { labelsOf } from '../objects/kinds.js'
+import { jobName } from '../objects/state/jobs.js'
 
 const chartLabel = 'helmcharts.helm.cattle.io/chart'
 
@@ -48,6 +49,6 @@ export const unstartedCharts = (podsAndJobs: readonly KubeObject[], charts: read
       !podsAndJobs.some(
         (each) =>
           (labelsOf(each)[chartLabel] === chart && Object(each.spec).nodeName) ||
-          (each.metadata.name === `helm-install-${chart}` && Object(each.status).succeeded),
+          (each.metadata.name === jobName(chart) && Object(each.status).succeeded),
       ),
   )

@@ -94,6 +94,9 @@ export const keepAnnotation = 'helm.sh/resource-policy'
 /** Marks the objects to which tsplay has added `keep` for the time of an upgrade. */
 export const protectedAnnotation = 'tsplay.dev/protected'
 
+/** Marks the PVCs to which tsplay has added their namespace as an owner. */
+export const heldAnnotation = 'tsplay.dev/held'
+
 export const hasFinalizers = ({ metadata }: KubeObject): boolean => Object(metadata.finalizers).length > 0
 
 /** The file with which a new cluster gets the HelmChartConfigs of its packaged charts. k3s reads it before theirs. */

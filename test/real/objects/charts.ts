@@ -43,19 +43,30 @@ async function chartData(site: Site): Promise<void> {
   await expect.poll(() => site.uids(all), patiently).toEqual([])
 }
 
+/** Requests a chart with a StatefulSet, whose PVCs are `data-NAME-0` and so on. */
+export function scalable(
+  site: Site,
+  name: string,
+  replicas: number,
+  whenScaled = 'Delete',
+  ...more: object[]
+) {
+  const set = workload('StatefulSet', name, {
+    replicas,
+    podManagementPolicy: 'Parallel',
+    persistentVolumeClaimRetentionPolicy: { whenDeleted: 'Delete', whenScaled },
+    volumeClaimTemplates: [claim('data')],
+  })
+  return charts(site.chart(name, [set, ...more]))
+}
+
+export const claimOwners = async (site: Site, name: string): Promise<string[]> =>
+  ((await site.get(`pvc/${name}`)).metadata.ownerReferences ?? []).map(({ kind }: { kind: string }) => kind)
+
 async function scaledChart(site: Site): Promise<void> {
-  const sized = (replicas: number, whenScaled = 'Delete') => {
-    const set = workload('StatefulSet', 'queue', {
-      replicas,
-      podManagementPolicy: 'Parallel',
-      persistentVolumeClaimRetentionPolicy: { whenDeleted: 'Delete', whenScaled },
-      volumeClaimTemplates: [claim('data')],
-    })
-    return charts(site.chart('queue', [set]))
-  }
+  const sized = (replicas: number, whenScaled?: string) => scalable(site, 'queue', replicas, whenScaled)
   const all = 'pvc/data-queue-0 pvc/data-queue-1'
-  const owners = async (name: string): Promise<string[]> =>
-    ((await site.get(`pvc/${name}`)).metadata.ownerReferences ?? []).map(({ kind }: { kind: string }) => kind)
+  const owners = (name: string) => claimOwners(site, name)
   await site.apply(sized(2, 'Retain'))
   await expect.poll(() => site.uids(`${all} pod/queue-1`), patiently).toHaveLength(3)
   const before = await site.uids(all)
@@ -70,6 +81,34 @@ async function scaledChart(site: Site): Promise<void> {
   expect(await site.uids(all)).toEqual(before)
   await site.discard(sized(1))
   await expect.poll(() => site.uids(all), patiently).toEqual([before[0]])
+}
+
+/** The first PVC has the user's own owner, and the upgrade fails after it has scaled down. */
+async function failedScaling(site: Site): Promise<void> {
+  const sized = (replicas: number, size: string) =>
+    scalable(site, 'log', replicas, 'Delete', claim('log', size))
+  const all = 'pvc/data-log-0 pvc/data-log-1'
+  await site.apply(sized(2, '1Mi'))
+  await expect.poll(() => site.uids(`${all} pod/log-1`), patiently).toHaveLength(3)
+  const before = await site.uids(all)
+  const [uid] = await site.uids('namespace/default')
+  await site.patch('pvc data-log-0', [
+    {
+      op: 'add',
+      path: '/metadata/ownerReferences/-',
+      value: { apiVersion: 'v1', kind: 'Namespace', name: 'default', uid },
+    },
+  ])
+  expect(await site.fails(sized(1, '2Mi'))).toMatch(/log has failed: .*immutable/)
+  await expect.poll(() => claimOwners(site, 'data-log-1'), patiently).toEqual(['Namespace'])
+  const [, command] = /kubectl (delete pvc -n \S+ data-log-1)/.exec(await site.apply(sized(1, '1Mi')))!
+  expect([await site.uids(all), await claimOwners(site, 'data-log-0')]).toEqual([
+    before,
+    expect.arrayContaining(['Namespace']),
+  ])
+  await site.kubectl(command!)
+  expect(await site.uids(all)).toEqual([before[0]])
+  await site.discard({})
 }
 
 async function moves(site: Site): Promise<void> {
@@ -121,6 +160,7 @@ export const chartCases = {
   missingVersion,
   chartData,
   scaledChart,
+  failedScaling,
   moves,
   renamedChart,
   kindsOfCharts,

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { expect } from 'vitest'
 import { runFailing } from '../driver/program.js'
 import type { Refusal } from '../driver/report.js'
-import { charts } from './charts.js'
+import { charts, claimOwners, scalable } from './charts.js'
 import { awaitGate, endGate, gate } from './interruptions.js'
 import { manifests, patiently } from './manifests.js'
 import { claim, hook, idlePod, map, object } from './samples.js'
@@ -78,6 +78,25 @@ async function chartConfigs(site: Site): Promise<void> {
   expect(await site.expectEmptyPlan()).toMatch(/HelmChartConfig kube-system\/tuned .*spec\.failurePolicy/)
 }
 
+/** The run of Helm for a new failure policy takes back a replica that was added by hand. */
+async function scaledByHand(site: Site): Promise<void> {
+  const vars = scalable(site, 'cache', 1)
+  await site.apply(vars)
+  const job = 'job/helm-install-cache -n kube-system'
+  const [first] = await site.uids(job)
+  await site.patch('helmchart cache -n kube-system', { spec: { failurePolicy: 'reinstall' } })
+  const hasRunAgain = async () => {
+    const { metadata, status } = await site.get(job)
+    return metadata.uid !== first && status.succeeded === 1
+  }
+  await expect.poll(hasRunAgain, patiently).toBe(true)
+  await site.kubectl('scale statefulset cache --replicas 2')
+  await expect.poll(() => site.uids('pvc/data-cache-1 pod/cache-1'), patiently).toHaveLength(2)
+  expect(await site.apply(vars)).toMatch(/new failure policy.*its data is kept: data-cache-1/s)
+  await expect.poll(() => claimOwners(site, 'data-cache-1'), patiently).toEqual(['Namespace'])
+  await site.discard({})
+}
+
 async function slowChart(site: Site): Promise<void> {
   const pod = object(
     'v1',
@@ -118,4 +137,12 @@ async function correctedHook(site: Site): Promise<void> {
   await site.expectEmptyPlan()
 }
 
-export const k3sCases = { correctedHook, extraManifests, chartToFile, chartConfigs, slowChart, noPods }
+export const k3sCases = {
+  correctedHook,
+  extraManifests,
+  chartToFile,
+  chartConfigs,
+  scaledByHand,
+  slowChart,
+  noPods,
+}

@@ -40,6 +40,9 @@ export interface ChartStep {
 
 export const upgrades = ({ state }: ChartStep): boolean => state === 'changed' || state === 'failed'
 
+/** Even with the installed version, Helm takes back changes by hand, such as more replicas. */
+export const runsHelm = (step: ChartStep): boolean => upgrades(step) || step.state === 'policy'
+
 /** @param isRead whether the survey has looked for the release */
 export function unfinishedState(
   chart: KubeObject,

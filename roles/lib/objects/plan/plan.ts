@@ -8,7 +8,7 @@ import type { Write } from '../state/dry-run.js'
 import type { AddonRecord, Entry } from '../state/record.js'
 import { checkCharts } from './chart-checks.js'
 import { type ChartCrds, planCrds } from './chart-crds.js'
-import { type ChartStep, isSuccessor, protectedObjects, upgrades } from './charts.js'
+import { type ChartStep, isSuccessor, protectedObjects, runsHelm } from './charts.js'
 import { assumedRuns, rerunProblems } from './expiring-jobs.js'
 import { ciphertextWarnings } from './former-ciphertext.js'
 import { fieldProblems, inputProblems, inputWarnings } from './inputs.js'
@@ -162,7 +162,7 @@ export function planOf(forecast: Forecast): Plan {
     ...postponedWarnings(postponed, blocking, forecast),
   ]
   const detached = detachedCharts(forecast, entries, removals)
-  const upgraded = charts.filter(upgrades).map(({ chart }) => chart)
+  const upgraded = charts.filter(runsHelm).map(({ chart }) => chart)
   const waits = planWaits(forecast, entries)
   const lasting = [
     ...checked.lasting,

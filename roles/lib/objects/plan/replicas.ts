@@ -1,6 +1,6 @@
 import { type Problem, refusal } from 'tsplay/kit'
 import type { KubeObject } from '../../kubernetes/manifest.js'
-import { isNamespace, kindOf, ownersOf, reference } from '../kinds.js'
+import { heldAnnotation, isNamespace, kindOf, ownersOf, reference } from '../kinds.js'
 import type { Cluster } from '../state/cluster.js'
 import type { Write } from '../state/dry-run.js'
 import { ignoredPaths } from './fields.js'
@@ -20,30 +20,33 @@ const isStatefulSet = (object: KubeObject): boolean => kindOf(object) === 'apps/
 
 export const setsReplicas = (object: KubeObject): boolean => specOf(object).replicas !== undefined
 
+/** Returns the numbers of the pods that a StatefulSet wants: from `start`, and below `end`. */
+function ordinalsOf(set: KubeObject): { start: number; end: number } {
+  const { replicas = 1, ordinals: { start = 0 } = {} } = specOf(set)
+  return { start, end: start + replicas }
+}
+
+const stemsOf = (set: KubeObject): string[] =>
+  (specOf(set).volumeClaimTemplates ?? []).map(({ metadata }) => `${metadata.name}-${set.metadata.name}`)
+
 function claimsOf(set: KubeObject): string[] {
-  const { replicas = 1, ordinals, volumeClaimTemplates = [] } = specOf(set)
-  return volumeClaimTemplates.flatMap(({ metadata }) =>
-    Array.from(
-      { length: replicas },
-      (_, at) => `${metadata.name}-${set.metadata.name}-${at + (ordinals?.start ?? 0)}`,
-    ),
+  const { start, end } = ordinalsOf(set)
+  return stemsOf(set).flatMap((stem) =>
+    Array.from({ length: end - start }, (_, at) => `${stem}-${start + at}`),
   )
 }
 
 /** Returns the number of the pod that a claim is for, if the claim is one of this StatefulSet. */
 function ordinalOf({ metadata: { name } }: KubeObject, set: KubeObject): number | undefined {
-  const [, stem, ordinal] = /^(.*)-(\d+)$/.exec(name) ?? []
-  const { volumeClaimTemplates = [] } = specOf(set)
-  return volumeClaimTemplates.some(({ metadata }) => stem === `${metadata.name}-${set.metadata.name}`)
-    ? Number(ordinal)
-    : undefined
+  const [, stem = '', ordinal] = /^(.*)-(\d+)$/.exec(name) ?? []
+  return stemsOf(set).includes(stem) ? Number(ordinal) : undefined
 }
 
 /** Whether a claim is for one of the replicas that a StatefulSet wants. */
 function isInUse(claim: KubeObject, set: KubeObject): boolean {
-  const { replicas = 1, ordinals: { start = 0 } = {} } = specOf(set)
+  const { start, end } = ordinalsOf(set)
   const ordinal = ordinalOf(claim, set) ?? -1
-  return ordinal >= start && ordinal < start + replicas
+  return ordinal >= start && ordinal < end
 }
 
 /** Whether Kubernetes deletes a claim of a StatefulSet together with its pod. */
@@ -67,9 +70,12 @@ export interface Hold {
 }
 
 export const isHeld = (claim: KubeObject | undefined): boolean =>
-  claim !== undefined && ownersOf(claim).some(isNamespace)
+  claim?.metadata.annotations?.[heldAnnotation] !== undefined
 
-/** Returns the claims in use, whatever their policy, which the same upgrade may change. Adds those that an earlier run has left held. */
+/**
+ * Returns the claims in use, whatever their policy, which the same upgrade may change. Adds those that an earlier run has left held.
+ * A claim that the user has given to a namespace is safe already.
+ */
 export function holdsOf({ request, cluster }: Situation, charts: readonly KubeObject[]): Hold[] {
   const claims = Map.groupBy(
     cluster
@@ -83,7 +89,9 @@ export function holdsOf({ request, cluster }: Situation, charts: readonly KubeOb
     .flatMap((set) =>
       (claims.get(set.metadata.namespace) ?? [])
         .filter((claim) =>
-          isHeld(claim) ? ordinalOf(claim, set) !== undefined : !request.discard_data && isInUse(claim, set),
+          isHeld(claim)
+            ? ordinalOf(claim, set) !== undefined
+            : !request.discard_data && isInUse(claim, set) && !ownersOf(claim).some(isNamespace),
         )
         .map((claim) => ({ set, claim })),
     )

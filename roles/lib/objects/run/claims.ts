@@ -1,7 +1,7 @@
 import { refusal } from 'tsplay/kit'
 import { getObjects, mustKubectl } from '../../kubernetes/client.js'
-import { type KubeObject, referenceTo } from '../../kubernetes/manifest.js'
-import { namespaceReference, uidOf } from '../kinds.js'
+import { referenceTo } from '../../kubernetes/manifest.js'
+import { heldAnnotation, namespaceReference, uidOf } from '../kinds.js'
 import { type Hold, isCondemned, isHeld } from '../plan/replicas.js'
 import type { Execution } from './objects.js'
 
@@ -10,25 +10,25 @@ import type { Execution } from './objects.js'
  * It keeps an object that has another owner, so the namespace owns the PVCs while Helm runs.
  */
 
-async function patchOwners(
+async function setHeld(
   { client, cluster }: Execution,
-  claims: readonly KubeObject[],
-  directive: object = {},
+  holds: readonly Hold[],
+  holding: boolean,
 ): Promise<void> {
+  const claims = holds.map(({ claim }) => claim)
+  const annotations = { [heldAnnotation]: holding ? 'true' : null }
+  const directive = holding ? {} : { $patch: 'delete' }
   for (const [name, some] of Map.groupBy(claims, ({ metadata }) => metadata.namespace!)) {
     const uid = uidOf(cluster.get(namespaceReference(name)))
     const ownerReferences = [{ apiVersion: 'v1', kind: 'Namespace', name, uid, ...directive }]
-    const patch = `--patch=${JSON.stringify({ metadata: { ownerReferences } })}`
+    const patch = `--patch=${JSON.stringify({ metadata: { annotations, ownerReferences } })}`
     await mustKubectl(client, ['patch', '-f', '-', patch], some.map(referenceTo))
   }
 }
 
 /** @throws ModuleFailure */
 export const holdClaims = (execution: Execution, holds: readonly Hold[]): Promise<void> =>
-  patchOwners(
-    execution,
-    holds.map(({ claim }) => claim),
-  )
+  setHeld(execution, holds, true)
 
 /** Releases the PVCs that Kubernetes would not delete, and names the others. @throws ModuleFailure */
 export async function releaseClaims(execution: Execution, holds: readonly Hold[]): Promise<void> {
@@ -39,11 +39,7 @@ export async function releaseClaims(execution: Execution, holds: readonly Hold[]
     holds.filter(({ claim }) => isHeld(current(claim))),
     ({ set, claim }) => (isCondemned(claim, current(set)) ? 'kept' : 'free'),
   )
-  await patchOwners(
-    execution,
-    free.map(({ claim }) => claim),
-    { $patch: 'delete' },
-  )
+  await setHeld(execution, free, false)
   for (const [set, some] of Map.groupBy(kept, ({ set }) => set)) {
     const names = some.map(({ claim }) => claim.metadata.name)
     warnings.push(

@@ -3,7 +3,7 @@ import type { KubeObject } from '../../kubernetes/manifest.js'
 import { exposedCharts } from '../handover/detached.js'
 import type { Request } from '../input/request.js'
 import { isChart } from '../kinds.js'
-import { planCharts, upgrades } from '../plan/charts.js'
+import { planCharts, runsHelm } from '../plan/charts.js'
 import { hasExpired } from '../plan/expiring-jobs.js'
 import { ignoredPaths, withLiveFields } from '../plan/fields.js'
 import { entriesOf } from '../plan/ownership.js'
@@ -82,7 +82,7 @@ export async function readForecast(
   await readDependents(
     client,
     cluster,
-    steps.filter(upgrades).flatMap(({ chart }) => cluster.releaseOf(chart) ?? []),
+    steps.filter(runsHelm).flatMap(({ chart }) => cluster.releaseOf(chart) ?? []),
   )
   await readMore(client, cluster, [
     ...writes.flatMap(scaledClaims),

@@ -2,12 +2,12 @@ import { ModuleFailure } from 'tsplay'
 import { outputLines } from 'tsplay/kit'
 import { type Client, mustKubectl } from '../../kubernetes/client.js'
 import type { KubeObject } from '../../kubernetes/manifest.js'
-import { keepAnnotation, protectedAnnotation } from '../kinds.js'
+import { heldAnnotation, keepAnnotation, protectedAnnotation } from '../kinds.js'
 
 export const provisionerAnnotation = 'pv.kubernetes.io/provisioned-by'
 
 const lists = ['ownerReferences', 'finalizers']
-const annotations = [keepAnnotation, protectedAnnotation, provisionerAnnotation]
+const annotations = [heldAnnotation, keepAnnotation, protectedAnnotation, provisionerAnnotation]
 
 const headFields = [
   ['apiVersion'],

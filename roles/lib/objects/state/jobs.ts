@@ -95,14 +95,16 @@ export async function readJobs(client: Client): Promise<ChartJob[]> {
   return all.filter(({ kind }) => kind === 'Job').map((job) => jobFrom(job, all))
 }
 
+export const jobName = (chart: string): string => `helm-install-${chart}`
+
 /** Returns a reference to the Job of a HelmChart. */
 export const jobReference = ({ metadata }: KubeObject): KubeObject =>
-  reference('batch/v1', 'Job', `helm-install-${metadata.name}`, metadata.namespace)
+  reference('batch/v1', 'Job', jobName(metadata.name), metadata.namespace)
 
 export const jobOf = (jobs: readonly ChartJob[], { metadata: chart }: KubeObject): ChartJob | undefined =>
   jobs.find(
     ({ object: { metadata } }) =>
-      metadata.namespace === chart.namespace && metadata.name === `helm-install-${chart.name}`,
+      metadata.namespace === chart.namespace && metadata.name === jobName(chart.name),
   )
 
 /** Returns Helm's last error in the log, which also has a trace of the Job's script. */
@@ -124,4 +126,4 @@ export async function jobError(
 }
 
 export const logAdvice = ({ metadata }: KubeObject): string =>
-  `see kubectl logs -n ${metadata.namespace} job/helm-install-${metadata.name}`
+  `see kubectl logs -n ${metadata.namespace} job/${jobName(metadata.name)}`
