@@ -1,8 +1,8 @@
 /** Runs on the objects and records that earlier releases have left. */
 import { expect, test } from 'vitest'
-import { charts } from '../../../../real/objects/charts.js'
+import { charts, claimOwners, scalable } from '../../../../real/objects/charts.js'
 import { migrateCiphertext, useKeys } from '../../../../real/objects/encrypted.js'
-import { manifests } from '../../../../real/objects/manifests.js'
+import { manifests, patiently } from '../../../../real/objects/manifests.js'
 import { migrateChart, migrateObjects } from '../../../../real/objects/migration.js'
 import { claim, expiringJob, map, object, webhook, workload } from '../../../../real/objects/samples.js'
 import { migrateJobs } from '../../../../real/objects/second-plan.js'
@@ -44,6 +44,14 @@ test('the claim of an interrupted upgrade loses its protection when the upgrade 
   expect(await marks()).toEqual(expect.arrayContaining(protection))
   await site.apply(charts(site.chart('guarded', [claim('guarded'), map('guarded', '2')])))
   expect((await marks()).filter((name) => protection.includes(name))).toEqual([])
+})
+
+test('a claim that a scaled chart has left is released when its replica is back', async () => {
+  await site.apply(scalable(site, 'log', 1))
+  await loadObjects(site, 'held-claim.json')
+  await site.apply(scalable(site, 'log', 2))
+  await expect.poll(() => claimOwners(site, 'data-log-1'), patiently).toEqual(['StatefulSet'])
+  expect((await site.get('pvc/data-log-1')).metadata.annotations).toBeUndefined()
 })
 
 test('a failed wait of the record is repeated, and its encrypted Secret is unchanged', async () => {
