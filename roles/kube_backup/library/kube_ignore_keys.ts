@@ -32,6 +32,7 @@ export const kubeIgnoreKeys = defineControl({
     // In a directory with other files, only the subdirectory of the cluster is tsplay's.
     if (layout === 'backups' && isExposed(path)) ignoreDirectory(path, layouts[layout])
     for (const each of [path, ...copiesOf(path)]) {
+      if (!isExposed(each)) continue
       exclude(each)
       if (isExposed(each)) setSummary(exposureWarning(each))
     }

@@ -74,9 +74,8 @@ export function isExposed(path: string): boolean {
   return askGit(dirname(file), 'check-ignore', '--quiet', file).status === 1
 }
 
-/** Adds an exposed file or directory to `.git/info/exclude`, which changes nothing that the user commits. */
+/** Adds a file or directory to `.git/info/exclude`, which changes nothing that the user commits. */
 export function exclude(path: string): void {
-  if (!isExposed(path)) return
   const [directory, name] = placeOf(path)
   const { stdout } = askGit(directory, 'rev-parse', '--git-path', 'info/exclude', '--show-prefix')
   const [list = '', prefix = ''] = stdout.split('\n')
@@ -110,7 +109,7 @@ export function ignoreEarlier(directory: string, layout: Layout): string[] {
     )
     if (!key || !isExposed(join(directory, key))) return false
     if (statSync(part).isDirectory()) ignoreDirectory(part, layout)
-    if (isExposed(join(directory, key))) exclude(part)
+    if (isExposed(join(directory, key)) && isExposed(part)) exclude(part)
     return isExposed(join(directory, key))
   })
 }
