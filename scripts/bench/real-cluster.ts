@@ -5,7 +5,7 @@ import { labDown } from '../../test/lab/lab.js'
 import { labDir } from '../../test/lab/paths.js'
 import { median } from './lib/statistics.js'
 import { isFloor } from './life/floor.js'
-import { type Operation, operationNames, withNeeded } from './life/operations.js'
+import { type Form, type Operation, operationNames, withNeeded } from './life/operations.js'
 import { Site } from './life/site.js'
 import { isAnsible, type Sample } from './life/tools.js'
 import { table } from './page.js'
@@ -15,7 +15,8 @@ const usage = `Usage: npm run bench:cluster -- [--k3s FOLDER] [--operations A,B]
 
 Times the life of a cluster: ${operationNames.join(', ')}. The checkouts take turns.
 A checkout is a built tsplay, or k3s-ansible. That needs ansible-playbook with its collections on PATH, and k3s-install.sh in the
-folder of each version. The word floor stands for a bare script, which needs --k3s and one server. Without --k3s, the stand-in runs.`
+folder of each version. The word floor stands for a bare script, which needs --k3s and one server. Without --k3s, the stand-in runs.
+tsplay creates, adds and upgrades with cluster.yaml. CHECKOUT:apply uses apply --yes instead.`
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -26,7 +27,13 @@ const { values, positionals } = parseArgs({
     servers: { type: 'string', default: '1' },
   },
 })
-const checkouts = positionals.map((path) => (isFloor(path) ? path : resolve(path)))
+const tools = positionals.map((name) => {
+  const path = name.replace(/:apply$/, '')
+  const form: Form = path === name ? 'playbook' : 'apply'
+  return { name, checkout: isFloor(path) ? path : resolve(path), form }
+})
+type Tool = (typeof tools)[number]
+const checkouts = tools.map(({ checkout }) => checkout)
 const names = values.operations.split(',')
 const canRun = (checkout: string): boolean =>
   isFloor(checkout)
@@ -44,20 +51,21 @@ if (!isValid) {
 
 const dir = `${labDir()}-real`
 const selected = withNeeded(names)
-const results: { operation: Operation; checkout: string; sample: Sample }[] = []
+const results: { operation: Operation; tool: Tool; sample: Sample }[] = []
 
-async function runLife(checkout: string, round: number): Promise<void> {
+async function runLife(tool: Tool, round: number): Promise<void> {
+  const { name, checkout, form } = tool
   const site = await Site.fresh(dir, Number(values.servers), values.k3s)
   // Without a local install script, k3s-ansible would try to download it.
   const hasScript = (version: string) => existsSync(join(dir, 'k3s', version, 'k3s-install.sh'))
   if (isAnsible(checkout) && !site.lab.releases.slice(0, 2).every(hasScript)) throw new Error(usage)
   for (const operation of selected) {
-    const sample = await operation.run(site, checkout)
+    const sample = await operation.run(site, checkout, form)
     if (!sample) continue
-    results.push({ operation, checkout, sample })
+    results.push({ operation, tool, sample })
     const { seconds, cpuSeconds } = sample
     console.error(
-      `round ${round}: ${checkout}: ${operation.title}: ${seconds.toFixed(1)} s, CPU ${cpuSeconds.toFixed(1)} s`,
+      `round ${round}: ${name}: ${operation.title}: ${seconds.toFixed(1)} s, CPU ${cpuSeconds.toFixed(1)} s`,
     )
   }
 }
@@ -65,8 +73,8 @@ async function runLife(checkout: string, round: number): Promise<void> {
 /** Shows the median of each checkout, and the first one's divided by each other's. */
 function tableOf(title: string, field: keyof Sample): string {
   const rows = selected.map((operation) => {
-    const medians = checkouts.map((checkout) => {
-      const found = results.filter((each) => each.operation === operation && each.checkout === checkout)
+    const medians = tools.map((tool) => {
+      const found = results.filter((each) => each.operation === operation && each.tool === tool)
       return found.length === 0 ? Number.NaN : median(found.map(({ sample }) => sample[field]))
     })
     const ratios = medians.slice(1).map((other) => medians[0]! / other)
@@ -83,7 +91,7 @@ if (checkouts.some(isAnsible)) process.env.TSPLAY_LAB_PACKAGES ??= benchPackages
 onInterrupt(() => labDown(dir))
 try {
   for (let round = 1; round <= Number(values.rounds); round++)
-    for (const checkout of checkouts) await runLife(checkout, round).finally(() => labDown(dir))
+    for (const tool of tools) await runLife(tool, round).finally(() => labDown(dir))
 } finally {
   console.log(`${tableOf('time, s', 'seconds')}\n\n${tableOf("controller's CPU, s", 'cpuSeconds')}`)
 }

@@ -6,6 +6,11 @@ import { largeManifest } from './manifests.js'
 import { type Site, spare } from './site.js'
 import { ansible, isAnsible, type Sample, tsplay } from './tools.js'
 
+/** The ways in which tsplay makes the cluster match the inventory. Only `apply` has a separate pass for its plan. */
+const commandLines = { playbook: ['cluster.yaml'], apply: ['apply', '--yes'] } as const
+
+export type Form = keyof typeof commandLines
+
 /** A row of the result. */
 export interface Operation {
   /** The name in `--operations`. */
@@ -14,7 +19,7 @@ export interface Operation {
   /** The operations that must run before it, even if they are not selected. */
   readonly needs: readonly string[]
   /** Returns undefined if the checkout lacks the operation. */
-  run(site: Site, checkout: string): Promise<Sample | undefined>
+  run(site: Site, checkout: string, form: Form): Promise<Sample | undefined>
 }
 
 type Run = Operation['run']
@@ -42,8 +47,8 @@ const command =
 
 const onlyTsplay =
   (run: Run): Run =>
-  async (site, checkout) =>
-    isTsplay(checkout) ? run(site, checkout) : undefined
+  async (site, checkout, form) =>
+    isTsplay(checkout) ? run(site, checkout, form) : undefined
 
 /** Adds the time until the cluster is ready to that of the command. */
 async function untilReady(site: Site, sample: Sample | undefined): Promise<Sample | undefined> {
@@ -54,15 +59,15 @@ async function untilReady(site: Site, sample: Sample | undefined): Promise<Sampl
 
 const apply =
   (operation: FloorOperation, changes: (site: Site) => Parameters<Site['update']>[0]): Run =>
-  async (site, checkout) => {
+  async (site, checkout, form) => {
     site.update(changes(site))
-    return untilReady(site, await command(['apply', '--yes'], operation)(site, checkout))
+    return untilReady(site, await command(commandLines[form], operation)(site, checkout, form))
   }
 
 const emptyPlan = ['plan', '--fail-on-change']
 
-const remove: Run = async (site, checkout) => {
-  const sample = await command(['remove-node', '-e', `node=${spare}`, '--yes'])(site, checkout)
+const remove: Run = async (site, checkout, form) => {
+  const sample = await command(['remove-node', '-e', `node=${spare}`, '--yes'])(site, checkout, form)
   // The other tools have no removal, but their later operations must have the same nodes.
   if (!sample) {
     await site.lab.fresh(spare)
@@ -76,7 +81,7 @@ const planManifests: Run = async (site, checkout) => {
   const manifests = join(site.lab.dir, 'crds.yaml')
   writeFileSync(manifests, largeManifest())
   site.update({ manifests })
-  await tsplay(checkout, site.inventory, ['apply', '--yes'])
+  await tsplay(checkout, site.inventory, commandLines.apply)
   return tsplay(checkout, site.inventory, emptyPlan)
 }
 
