@@ -54,7 +54,7 @@ const knownFailures = (): readonly KnownFailure[] => [
   {
     pattern:
       'different token|encrypted with|token is not valid|invalid token|Unauthorized|not authorized|403 Forbidden',
-    explanation: 'the cluster rejects the token: check that it is the token of this cluster',
+    explanation: `the cluster rejects the token: check that it is the token of this cluster. If it is, the cache of an API server may have stalled: ${commandText('status')} shows which server to restart`,
   },
   {
     pattern: 'no bootstrap data found in datastore',
