@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
@@ -16,7 +17,7 @@ const usage = `Usage: npm run bench:cluster -- [--k3s FOLDER] [--operations A,B]
 Times the life of a cluster: ${operationNames.join(', ')}. The checkouts take turns.
 A checkout is a built tsplay, or k3s-ansible. That needs ansible-playbook with its collections on PATH, and k3s-install.sh in the
 folder of each version. The word floor stands for a bare script, which needs --k3s and one server. Without --k3s, the stand-in runs.
-tsplay creates, adds and upgrades with cluster.yaml. CHECKOUT:apply uses apply --yes instead.`
+tsplay runs cluster.yaml and upgrade.yaml. CHECKOUT:apply runs apply --yes instead. If a life fails, its times are dropped, and it runs once more.`
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -59,16 +60,31 @@ async function runLife(tool: Tool, round: number): Promise<void> {
   // Without a local install script, k3s-ansible would try to download it.
   const hasScript = (version: string) => existsSync(join(dir, 'k3s', version, 'k3s-install.sh'))
   if (isAnsible(checkout) && !site.lab.releases.slice(0, 2).every(hasScript)) throw new Error(usage)
-  for (const operation of selected) {
-    const sample = await operation.run(site, checkout, form)
-    if (!sample) continue
-    results.push({ operation, tool, sample })
-    const { seconds, cpuSeconds } = sample
-    console.error(
-      `round ${round}: ${name}: ${operation.title}: ${seconds.toFixed(1)} s, CPU ${cpuSeconds.toFixed(1)} s`,
-    )
+  const life: typeof results = []
+  try {
+    for (const operation of selected) {
+      const sample = await operation.run(site, checkout, form)
+      if (!sample) continue
+      life.push({ operation, tool, sample })
+      const { seconds, cpuSeconds } = sample
+      console.error(
+        `round ${round}: ${name}: ${operation.title}: ${seconds.toFixed(1)} s, CPU ${cpuSeconds.toFixed(1)} s`,
+      )
+    }
+  } catch (error) {
+    const cli = join(import.meta.dirname, '../../dist/runner/cli.cjs')
+    spawnSync(process.execPath, [cli, 'status', '-i', site.inventory], { stdio: 'inherit', timeout: 120_000 })
+    throw error
   }
+  results.push(...life)
 }
+
+/** k3s with SQLite sometimes stalls its cache of Secrets, which can fail a join. The status of a failed life shows that. */
+const runLifeOrRepeat = (tool: Tool, round: number): Promise<void> =>
+  runLife(tool, round).catch((error) => {
+    console.error(`round ${round}: ${tool.name}: failed, and runs once more: ${error.message}`)
+    return runLife(tool, round)
+  })
 
 /** Shows the median of each checkout, and the first one's divided by each other's. */
 function tableOf(title: string, field: keyof Sample): string {
@@ -91,7 +107,7 @@ if (checkouts.some(isAnsible)) process.env.TSPLAY_LAB_PACKAGES ??= benchPackages
 onInterrupt(() => labDown(dir))
 try {
   for (let round = 1; round <= Number(values.rounds); round++)
-    for (const tool of tools) await runLife(tool, round).finally(() => labDown(dir))
+    for (const tool of tools) await runLifeOrRepeat(tool, round).finally(() => labDown(dir))
 } finally {
   console.log(`${tableOf('time, s', 'seconds')}\n\n${tableOf("controller's CPU, s", 'cpuSeconds')}`)
 }

@@ -6,10 +6,8 @@ import { largeManifest } from './manifests.js'
 import { type Site, spare } from './site.js'
 import { ansible, isAnsible, type Sample, tsplay } from './tools.js'
 
-/** The ways in which tsplay makes the cluster match the inventory. Only `apply` has a separate pass for its plan. */
-const commandLines = { playbook: ['cluster.yaml'], apply: ['apply', '--yes'] } as const
-
-export type Form = keyof typeof commandLines
+/** How tsplay creates, adds and upgrades: with the counterpart of k3s-ansible's playbook, or with `apply`, which plans in a separate pass. */
+export type Form = 'playbook' | 'apply'
 
 /** A row of the result. */
 export interface Operation {
@@ -61,7 +59,9 @@ const apply =
   (operation: FloorOperation, changes: (site: Site) => Parameters<Site['update']>[0]): Run =>
   async (site, checkout, form) => {
     site.update(changes(site))
-    return untilReady(site, await command(commandLines[form], operation)(site, checkout, form))
+    const playbook = operation === 'upgrade' ? 'upgrade.yaml' : 'cluster.yaml'
+    const args = form === 'apply' ? ['apply', '--yes'] : [playbook]
+    return untilReady(site, await command(args, operation)(site, checkout, form))
   }
 
 const emptyPlan = ['plan', '--fail-on-change']
@@ -81,7 +81,7 @@ const planManifests: Run = async (site, checkout) => {
   const manifests = join(site.lab.dir, 'crds.yaml')
   writeFileSync(manifests, largeManifest())
   site.update({ manifests })
-  await tsplay(checkout, site.inventory, commandLines.apply)
+  await tsplay(checkout, site.inventory, ['apply', '--yes'])
   return tsplay(checkout, site.inventory, emptyPlan)
 }
 
