@@ -27,7 +27,7 @@ export const k3sLog = defineModule({
     summary: 'Find errors in the log of k3s and explain them',
     description:
       'Returns `cause` (the problem and its solution, or null), `errors` (the last five errors), `last` (the last lines, if there are no errors), ' +
-      '`text` (all of this as lines) and `crashing` (whether k3s has ended twice with a permanent error). Changes nothing.',
+      '`text` (all of this as lines) and `crashing` (whether k3s has ended twice with a permanent error, or with the same unknown one). Changes nothing.',
     examples: [
       '- name: Find out why k3s fails\n  k3s_log: { unit: k3s-agent }\n  register: log\n\n- debug: { msg: <%= log.text %> }',
     ],

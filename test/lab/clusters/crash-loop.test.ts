@@ -1,13 +1,15 @@
-import { writeFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
 import { stringify } from 'yaml'
+import { quote } from '../../../runner/expression/helpers/text.js'
 import { openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
 import { failures, play } from '../roles/play.js'
 
 const lab = openLab(ourLabDir())
 const fatal = 'level=error msg="Shutdown request received: kubelet exited: unknown flag: --no-such-flag"'
+const noise = 'level=error msg="Sending HTTP/2.0 503 response: starting"\n'.repeat(120)
 /** Advances by a minute on each call, so a wait ends before its timeout by the controller's clock. */
 const fastDate = `#!/bin/sh
 echo >>/tmp/clock/calls
@@ -20,7 +22,7 @@ it('a crash loop is detected after a wait that ends before its timeout', async (
   const tasks = [
     { file: { path: '/tmp/clock', state: 'directory' } },
     { copy: { content: fastDate, dest: '/tmp/clock/date', mode: '0755' } },
-    { copy: { content: `${fatal}\n${fatal}\n`, dest: '/tmp/clock/log' } },
+    { copy: { content: `${fatal}\n${noise}${fatal}\n${noise}`, dest: '/tmp/clock/log' } },
     { shell: 'systemd-run --wait --unit crashing sh -c "cat /tmp/clock/log; sleep 1" && journalctl --sync' },
     {
       import_role: { name: 'k3s_service', tasks_from: 'watch' },
@@ -37,4 +39,18 @@ it('a crash loop is detected after a wait that ends before its timeout', async (
   }
   const played = await play(lab.inventoryPath, playbook, '-e', JSON.stringify(vars))
   expect(failures(played)).toContain('crashing.service ends after each start')
+})
+
+it.each([
+  ['sleep 60', ''],
+  ['sleep 2', 'ended'],
+  ['true', 'ended'],
+])('a unit that runs %j, and is restarted at once, is reported as %j', async (command, expected) => {
+  const script = readFileSync('roles/k3s_service/files/keeps-running.sh', 'utf8')
+  const { stdout } = await lab.exec(
+    'agent-1',
+    `sudo systemd-run --quiet --collect --unit lasting -p Restart=always ${command}
+    sh -c ${quote(script)} sh lasting 4; sudo systemctl stop lasting`,
+  )
+  expect(stdout.trim()).toBe(expected)
 })

@@ -39,6 +39,7 @@ export const topologies = {
       'verify',
       'stopped',
       'badFlags',
+      'badValues',
       'deadApi',
       'scale',
       'drain',

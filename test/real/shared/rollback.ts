@@ -36,3 +36,20 @@ export async function badFlags(cluster: Cluster): Promise<void> {
   }
   assert.deepEqual(await pids(), before)
 }
+
+/** Gives the only server of k3s values that end it after its start. The controller manager does so once the node is Ready. */
+export async function badValues(cluster: Cluster): Promise<void> {
+  const former = cluster.vars.extra_server_args
+  for (const [argument, cause] of [
+    ['kube-proxy-arg=proxy-mode=nftable', 'ends after each start'],
+    [
+      'kube-controller-manager-arg=cluster-signing-kubelet-client-key-file=/missing',
+      'ends soon after its start',
+    ],
+  ] as const) {
+    cluster.set({ extra_server_args: `${former ?? ''} --${argument}` })
+    assert.match(await cluster.failsWith(['node-failed', cause], 'cluster'), /the node works again/)
+    cluster.set({ extra_server_args: former })
+    await eventually(() => cluster.play('status', 'strict=true'))
+  }
+}

@@ -28,7 +28,7 @@ import {
 import { faults } from './faults.js'
 import { reinstalled, renamed, volumes } from './in-use.js'
 import { groups, person } from './person.js'
-import { badFlags } from './rollback.js'
+import { badFlags, badValues } from './rollback.js'
 import { copiedBackup, expiringCertificate, forcedReboot, tunnel } from './unattended.js'
 import { lostWorkload } from './workloads.js'
 import { zones } from './zones.js'
@@ -53,6 +53,7 @@ export const sharedSteps = {
   reinstalled,
   lostWorkload,
   badFlags,
+  badValues,
   deadApi,
   damagedMember,
   fullDisk,

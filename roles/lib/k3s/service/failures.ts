@@ -145,6 +145,8 @@ export const logPatterns = {
    * waiting (info) and the name of a mismatched setting (warning).
    */
   errors: `level=(error|fatal|panic)|^[EF][0-9]{4} |"level":"(error|fatal|panic)"|server is not ready:|critical configuration mismatched|Incorrect Usage|Failed to execute|^(panic|fatal error):|${missingCri}`,
+  /** The errors with which k3s exits. */
+  fatal: 'level=fatal|"level":"fatal"|Shutdown request received',
   /** Permanent errors that k3s would retry forever. */
   final: `(Failed to validate connection to cluster|server is not ready:).*(Node password rejected|CA hash does not match|not authorized|Unauthorized|invalid token)|${missingCri}`,
   /** Permanent errors that make k3s exit at every start. */
@@ -177,11 +179,19 @@ const isConsequence = (line: string): boolean => /context canceled|server is sto
 /** kube-proxy logs this advice as an error at each start. */
 const isAdvice = (line: string): boolean => line.includes('Kube-proxy configuration may be incomplete')
 
-const isFatal = (line: string): boolean => /level=fatal|"level":"fatal"|Shutdown request received/.test(line)
+const isFatal = (line: string): boolean => new RegExp(logPatterns.fatal).test(line)
 
-/** Whether k3s has ended twice with a permanent error. A single one may be from the process before a restart. */
-export const isCrashing = (lines: readonly string[]): boolean =>
-  lines.filter((line) => isFatal(line) && new RegExp(logPatterns.lasting).test(line)).length >= 2
+const mayPass = (line: string): boolean =>
+  isConsequence(line) || new RegExp(`${patternFor(true)}|${patternFor('maybe')}`).test(line)
+
+/** Whether k3s has ended twice with a permanent error, or with the same unknown one. A single one may be from the process before a restart. */
+export function isCrashing(lines: readonly string[]): boolean {
+  const { lasting = [], others = [] } = Object.groupBy(lines.filter(isFatal), (line) =>
+    new RegExp(logPatterns.lasting).test(line) ? 'lasting' : 'others',
+  )
+  const unknown = others.filter((line) => !mayPass(line)).map(formatLogLine)
+  return lasting.length >= 2 || new Set(unknown).size < unknown.length
+}
 
 /** Diagnoses a k3s failure from its log lines, given oldest first. */
 export function explainFailure(lines: readonly string[]): Explanation {

@@ -9,7 +9,7 @@ export const unit = name
 
 /**
  * Shell functions for reading the log of `$unit`. Call `find_init` first. `log_mark` prints the current log position.
- * `log_errors` prints the latest errors since `$mark` with the last fatal one, or the last lines if there are none. `$mark` is a journal cursor,
+ * `log_errors` prints the latest errors since `$mark` with the last fatal ones, or the last lines if there are none. `$mark` is a journal cursor,
  * `@EPOCH`, or a byte offset in the OpenRC log.
  */
 export const logFunctions = `find_init() {
@@ -36,8 +36,11 @@ log_since() {
 }
 log_errors() {
   found=$(log_since | grep -E -e "$errors" |
-    awk '/level=fatal/ { fatal = $0; at = NR } { last[NR % 100] = $0 }
-      END { if (at && at <= NR - 100) print fatal; for (n = NR < 100 ? 1 : NR - 99; n <= NR; n++) print last[n % 100] }')
+    awk '/${logPatterns.fatal}/ { fatal[++count] = $0; at[count] = NR } { last[NR % 100] = $0 }
+      END {
+        for (n = count < 5 ? 1 : count - 4; n <= count; n++) if (at[n] <= NR - 100) print fatal[n]
+        for (n = NR < 100 ? 1 : NR - 99; n <= NR; n++) print last[n % 100]
+      }')
   if [ -n "$found" ]; then printf 'errors\\n%s\\n' "$found"; else printf 'last\\n'; log_since | tail -n 3; fi
 }
 `

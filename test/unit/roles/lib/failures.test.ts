@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { k3sWatchSeconds } from '../../../../roles/k3s_service/functions/watch.js'
 import { explainFailure, isCrashing, logPatterns } from '../../../../roles/lib/k3s/service/failures.js'
 
 const line = (level: string, message: string) =>
@@ -138,7 +139,32 @@ it('shows the decisive error of a crash loop, although the next start has logged
   expect(explainFailure([fatal, ...later]).errors).toEqual([...later.slice(2), fatal])
 })
 
-it('only repeated exits with a permanent error are a crash loop', () => {
+it.each([
+  ['scheduler exited: open /a: no such file', 'scheduler exited: open /a: no such file', true],
+  ['scheduler exited: open /a: no such file', 'flannel exited: no interface', false],
+  ['context canceled', 'context canceled', false],
+  ['containerd exited: exit status 1', 'containerd exited: exit status 1', false],
+])('exits with %j and %j are a crash loop: %s', (first, second, expected) => {
+  const lines = [first, second].map(
+    (reason, at) => `time="12:00:0${at}" level=error msg="Shutdown request received: ${reason}"`,
+  )
+  expect(isCrashing(lines)).toBe(expected)
+})
+
+it.each([
+  [['a'], { 'kube-controller-manager-arg': ['b'] }, false, 10],
+  [['a'], { 'kube-cloud-controller-arg': ['b'] }, true, 30],
+  [['a'], { 'kubelet-arg': ['b'] }, false, 0],
+  [['b'], { 'kube-controller-manager-arg': ['b'] }, false, 0],
+  [['a', 'b', 'c'], { 'kube-controller-manager-arg': ['b'] }, true, 0],
+])(
+  'with the servers %j, %j and an election (%s), host a is watched for %d s',
+  (servers, settings, elects, seconds) => {
+    expect(k3sWatchSeconds('a', servers, settings, elects)).toBe(seconds)
+  },
+)
+
+it('exits with a transient error are no crash loop', () => {
   const exit = (reason: string) => `level=error msg="Shutdown request received: ${reason}"`
   const [permanent, transient] = [exit('kubelet exited: unknown flag: --a'), exit('connection refused')]
   expect(isCrashing([permanent, permanent])).toBe(true)
