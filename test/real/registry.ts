@@ -33,7 +33,7 @@ export const registry = {
     'one server: verify, stopped nodes, the rollback of wrong flags and values, a damaged SQLite file, scale, drains, a local volume, a reinstalled host, an application that loses its machine and its volume, a new host name, backup, a new token, upgrade, restores, reset',
   ),
   'k3s-ha': k3s(
-    'three servers: own CAs, users, zones, failing node checks, the quorum guard, the rollback of wrong flags and values, damaged backups, a new token, upgrade, restores, a recovery from one server, reset',
+    'three servers: own CAs, users, zones, failing node checks, the quorum guard, the rollback of wrong flags, damaged backups, a new token, upgrade, restores, a recovery from one server, reset',
     'own CAs with an external database; equal values of product_uuid',
   ),
   'k3s-split': k3s(
@@ -119,7 +119,7 @@ export const registry = {
     'dl.k8s.io and registry.k8s.io themselves',
   ),
   'kubeadm-single': kubeadm(
-    'one server: addons, certificates, a change of the cgroup driver, reboot, the rollback of wrong flags and values, repair with the API server down, backup, restores',
+    'one server: addons, certificates, a change of the cgroup driver, reboot, the rollback of wrong flags, repair with the API server down, backup, restores',
     'Calico, IPVS, CRI-O',
   ),
   'kubeadm-ha': kubeadm(
