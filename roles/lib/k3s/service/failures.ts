@@ -182,7 +182,7 @@ const isAdvice = (line: string): boolean => line.includes('Kube-proxy configurat
 const isFatal = (line: string): boolean => new RegExp(logPatterns.fatal).test(line)
 
 const mayPass = (line: string): boolean =>
-  isConsequence(line) || new RegExp(`${patternFor(true)}|${patternFor('maybe')}`).test(line)
+  isConsequence(line) || new RegExp(`${logPatterns.passing}|${patternFor('maybe')}`).test(line)
 
 /** Whether k3s has ended twice with a permanent error, or with the same unknown one. A single one may be from the process before a restart. */
 export function isCrashing(lines: readonly string[]): boolean {
