@@ -9,6 +9,8 @@ export interface Params {
   k3s_needs_all_servers?: boolean
   /** Whether the run follows a channel of k3s to a new minor version. Default: false. */
   k3s_crosses_minor?: boolean
+  /** The hosts that a reset will install again. */
+  kube_returning_hosts: readonly string[]
   /** The nodes whose routes to pods are updated. */
   kubeadm_routed_hosts: readonly string[]
   /** The nodes that kubeadm's parts prepare and create. Default: all, and the etcd hosts. */

@@ -14,6 +14,9 @@ export interface Params {
   k3s_next_files: readonly { dest: string; content: string }[]
   k3s_deletes_files: boolean
 
+  /** Whether this run has registered the join token of the agent. Default: false. */
+  k3s_has_new_join_token?: boolean
+
   /** Whether a reboot follows. Default: false. */
   k3s_reboots?: boolean
 
@@ -95,6 +98,9 @@ export interface Variables {
   k3s_is_first_server: boolean
   k3s_is_voter: boolean
   k3s_join_address: string
+  k3s_entry: { address: string; server: Text }
+  k3s_has_flannel: boolean
+  k3s_token_grace: number
   k3s_join_url: string
   k3s_keeps_settings: boolean
   k3s_kept_url: Text

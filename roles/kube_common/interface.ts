@@ -70,6 +70,8 @@ export interface Variables {
     pods: readonly string[]
     services: readonly string[]
     node_ports: string
+    /** Whether pods get their addresses from the subnets of their nodes. */
+    node_subnets: boolean
     domain: string
     manager_args: readonly string[]
   }

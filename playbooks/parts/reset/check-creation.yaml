@@ -39,3 +39,6 @@
       when: kube_declared_sizes.length > 0
 
 - import_playbook: ../<%= kube_distribution %>/plan-creation.yaml
+
+- import_playbook: check-hosts.yaml
+  vars: { kube_returning_hosts: <%= kube_nodes %> }

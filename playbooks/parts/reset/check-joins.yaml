@@ -36,12 +36,16 @@
         kube_removal_plan: <%= kube_plan %>
         kube_removal_request: { phases: [] }
         kube_assumed_gone: <%= kube_removal.leave.map(node => node.name) %>
+        kube_returns_as_it_is: <%= kube_leaving_node?.server === kube_is_server && kube_leaving_node.addresses.includes(kube_addresses[inventory_hostname]) %>
 
     - import_role: { name: kube_remove, tasks_from: reset/assume }
       when: kube_leaving_node !== null
 
 - import_playbook: ../shared/check-joins.yaml
   vars: *request
+
+- import_playbook: check-hosts.yaml
+  vars: { kube_returning_hosts: <%= kube_joining %> }
 
 - name: Divide the plan into rounds
   hosts: <%= kube_hosts %>

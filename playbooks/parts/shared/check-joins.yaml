@@ -16,6 +16,7 @@
       vars:
         k3s_nodes: <%= kube_future_nodes %>
         preflight_new_cluster: false
+        preflight_is_admitted: <%= vars.kube_returns_as_it_is === true %>
         preflight_count: <%= kube_future_nodes.length + kube_membership.unlisted.length %>
         preflight_taken: <%= kube_removal.nodes.filter(node => !ansible_play_hosts.includes(node.host)).map(node => node.name) %>
 

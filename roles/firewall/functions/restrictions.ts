@@ -64,6 +64,11 @@ export const kubeRequiringSettings = pure(
       .map(settingOf),
 )
 
+/** Whether the kernel has loaded the table. */
+export const kubeHasTable = pure(({ nftables_tables: tables }: { nftables_tables: Hosts }): boolean =>
+  tables.includes('inet tsplay-web'),
+)
+
 export const kubeTableSubjects = pure(subjectsOf)
 
 /** Whether the cluster leaves its overlay open: a member is exposed, and no member has closed it. */
@@ -106,12 +111,16 @@ const portsOf: Readonly<Record<Subject, string>> = {
 
 /** Describes the ports that the run closes on running nodes. */
 export const kubeClosings = pure(
-  (hosts: Hosts, hostvars: HostVars<{ firewall_closes?: readonly Subject[] }>): string[] =>
+  (
+    hosts: Hosts,
+    hostvars: HostVars<{ firewall_closes?: readonly Subject[] }>,
+    tense: 'will' | 'now',
+  ): string[] =>
     (Object.keys(portsOf) as Subject[]).flatMap((subject) => {
       const closing = hosts.filter((host) => hostvars[host]!.firewall_closes?.includes(subject))
       const admitted = subject === 'overlay' ? 'nodes' : `nodes, pods and ${settingOf(subject)}`
       return closing.length > 0
-        ? `only ${admitted} will reach ${portsOf[subject]} on ${hostList(closing)}`
+        ? `only ${admitted} ${tense} reach ${portsOf[subject]} on ${hostList(closing)}`
         : []
     }),
 )

@@ -2,14 +2,14 @@ import { defineControl, ModuleFailure, z } from 'tsplay'
 import { bool, port, text, withCode, wrongSetting } from 'tsplay/kit'
 import { blockedClients } from 'tsplay/roles/lib/host/firewall/clients.js'
 import { clusterArgument, requestOf } from 'tsplay/roles/lib/host/firewall/request.js'
-import { noTable, restrictingTable, subjects } from 'tsplay/roles/lib/host/firewall/restrictions.js'
+import { restrictingTable, subjects } from 'tsplay/roles/lib/host/firewall/restrictions.js'
 
 export const kubeRestrictionPlanModule = defineControl({
   name: 'kube_restriction_plan',
   doc: {
     summary: 'Plan the table that enforces the lists of sources',
     description:
-      'Returns `table`, the file for nftables, and `undo`, the commands that load the present one. Fails if the table would block a client of the API. Changes nothing.',
+      'Returns `table`, the file for nftables. Fails if the table would block a client of the API. Changes nothing.',
     examples: [
       "- kube_restriction_plan: { cluster: <%= firewall_cluster %>, subjects: [api], nodes: <%= firewall_node_sources %>, ssh_ports: [22], file: '' }\n  register: plan",
     ],
@@ -39,8 +39,7 @@ export const kubeRestrictionPlanModule = defineControl({
   run({ cluster, ssh_ports: sshPorts, ports: ingress, file: previous, connections, ...rest }) {
     const request = { ...rest, cluster: requestOf(cluster), sshPorts, ingress, previous }
     const clients = blockedClients(request, connections)
-    if (clients.length === 0)
-      return { fields: { table: restrictingTable(request), undo: noTable + previous } }
+    if (clients.length === 0) return { fields: { table: restrictingTable(request) } }
     const problem = wrongSetting(
       'firewall_api_from',
       `firewall_api_from would block current clients of the API: ${clients.join(', ')}`,

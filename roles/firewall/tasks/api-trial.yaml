@@ -1,8 +1,8 @@
 # Nodes may reach the API from addresses that tsplay does not know, such as those of a load balancer. No file has the rules yet,
-# so a reboot drops them, and the run after an interruption tries them again.
+# so the host drops them by itself if the run ends here.
 - name: Restrict the API on trial
   vars: { tsplay_changes: [restrict the sources of the API] }
-  command: { argv: [/usr/sbin/nft, -f, '-'], stdin: <%= firewall_table.table %> }
+  script: { cmd: api-trial.sh start <%= firewall_table_file %> <%= 60 * cluster_timeout_factor %>, stdin: <%= firewall_table.table %> }
 
 - name: Wait for the heartbeats of the nodes
   kube_lost_nodes: { kubectl: <%= kube_kubectl %>, timeout: <%= 30 * cluster_timeout_factor %> }
@@ -15,7 +15,7 @@
 - when: firewall_heartbeats.lost?.length !== 0
   block:
     - name: Open the API again
-      command: { argv: [/usr/sbin/nft, -f, '-'], stdin: <%= firewall_table.undo %> }
+      script: api-trial.sh end <%= firewall_table_file %>
 
     - name: Check that the nodes have kept the API
       fail:

@@ -11,3 +11,8 @@
     rm -f <%= quote(firewall_table_file) %> <%= quote(firewall_table_unit) %>
     systemctl daemon-reload
   when: firewall_table_found.stat.exists
+
+- name: End the trial of an interrupted run
+  vars: { tsplay_changes: [end the unconfirmed restriction of the API] }
+  script: api-trial.sh end <%= firewall_table_file %>
+  when: "!firewall_table_found.stat.exists && kubeHasTable(facts.firewall)"

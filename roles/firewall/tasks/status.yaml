@@ -1,4 +1,11 @@
-- when: firewall_restricts && firewall_may_restrict
+- import_tasks: loaded.yaml
+
+- import_tasks: saved.yaml
+
+- name: Record what the table restricts
+  set_fact: { firewall_state: { subjects: <%= firewall_loaded_subjects %>, is_on_trial: <%= firewall_is_on_trial %> } }
+
+- when: firewall_checks_lists && firewall_restricts && firewall_may_restrict
   block:
     - name: Read the firewalls
       setup: { gather_subset: ['!all', '!min', firewall], gather_timeout: <%= cluster_facts_timeout %> }
@@ -7,10 +14,6 @@
 
     - include_tasks: web-ports.yaml
       when: firewall_listed.includes('web')
-
-    - name: Read the loaded table
-      inspect: { script: 'PATH=$PATH:/usr/sbin; nft list table inet tsplay-web 2>/dev/null; exit 0' }
-      register: firewall_loaded
 
     - name: Record the ports that are open
       set_fact: { firewall_open: "<%= kubeOpenSubjects(firewall_expected, firewall_loaded.stdout, vars.firewall_services) %>" }

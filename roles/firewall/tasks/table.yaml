@@ -20,23 +20,15 @@
     file: <%= firewall_table_now.stdout %>
   register: firewall_table
 
-# Only a setting of the user can stop the run. A host may lack the package, or its kernel a part of nftables.
-- name: Install nft
-  package: { name: nftables, update_cache: true, lock_timeout: <%= cluster_package_lock_timeout %> }
-  when: facts.firewall.nftables === 'absent' && (firewall_required.length > 0 || !vars.airgap_dir)
-  failed_when: firewall_required.length > 0 && firewall_package.failed
-  register: firewall_package
+- import_tasks: install-nft.yaml
 
-- name: Check that the host can load the table
-  inspect: { script: 'printf "%s" "$1" | /usr/sbin/nft -c -f - >/dev/null 2>&1 && echo yes; exit 0', argv: [<%= firewall_table.table %>] }
-  when: firewall_required.length === 0 && !(ansible_check_mode && firewall_package.changed)
-  register: firewall_loadable
+- import_tasks: loadable.yaml
 
 - name: Record what the run closes
   set_fact: { firewall_closes: "<%= kube_installed.role === null || !firewall_can_load ? [] : firewall_subjects.filter(subject => !firewall_had.includes(subject)) %>" }
 
 - name: Show the ports that close
-  kube_plan_extras: { code: firewall, warnings: <%= firewall_closings %>, risks: <%= firewall_closings %> }
+  kube_plan_extras: { code: firewall, warnings: <%= firewall_closings %>, risks: <%= firewall_planned_closings %> }
   run_once: true
   when: firewall_closings.length > 0
 
@@ -54,29 +46,9 @@
 - include_tasks: api-trial.yaml
   when: firewall_closes.includes('api') && kube_api_host !== null && !ansible_check_mode
 
-- when: firewall_can_load
-  block:
-    - name: Install the service that loads the table at boot
-      copy: { src: tsplay-web.service, dest: <%= firewall_table_unit %>, mode: '0644' }
-      register: firewall_table_service
+- import_tasks: load.yaml
+  when: firewall_can_load
 
-    # The rules load before the file changes, so an interrupted run leaves no file that the kernel lacks.
-    - name: Restrict the sources
-      copy: { content: <%= firewall_table.table %>, dest: <%= firewall_table_file %>, mode: '0644', validate: /usr/sbin/nft -f %s }
-      register: firewall_table_update
-
-    - name: Look for the loaded table
-      inspect: { script: '/usr/sbin/nft list tables 2>/dev/null; exit 0' }
-      register: firewall_tables
-
-    - name: Start the service that loads the table
-      systemd:
-        name: tsplay-web
-        enabled: true
-        state: "<%= firewall_tables.stdout_lines.includes('table inet tsplay-web') ? 'started' : 'restarted' %>"
-        daemon_reload: <%= firewall_table_service.changed %>
-      when: "!(ansible_check_mode && firewall_table_service.changed)"
-
-    - name: Record the change of the overlay's sources
-      set_fact: { firewall_changed: true }
-      when: firewall_table_update.changed && firewall_subjects.includes('overlay')
+- name: Leave the table for the nft of the distribution
+  set_fact: { firewall_awaits_nft: true }
+  when: "!firewall_can_load && facts.firewall.nftables === 'absent' && kube_installed.role === null"

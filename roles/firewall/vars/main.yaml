@@ -63,9 +63,12 @@ firewall_cluster:
   gone: <%= firewall_gone %>
 
 # What tsplay's own table restricts. It is only for nodes; firewall_had is what its file has now.
-firewall_restricts: <%= manage_firewall %>
+firewall_is_node: true
+firewall_restricts: <%= manage_firewall && firewall_is_node %>
 firewall_listed: <%= kubeListedSubjects({ manage_firewall, firewall_api_from, firewall_web_from, firewall_node_ports_from }, kube_is_server) %>
 firewall_had: <%= kubeTableSubjects(vars.firewall_table_now?.stdout ?? '') %>
+firewall_loaded_subjects: <%= kubeTableSubjects(vars.firewall_loaded?.stdout ?? '') %>
+firewall_is_on_trial: <%= firewall_loaded_subjects.includes('api') && !firewall_had.includes('api') %>
 firewall_own_addresses: <%= (facts.network?.interfaces ?? []).flatMap(link => [...link.ipv4, ...link.ipv6]) %>
 firewall_is_public: <%= kubeHasPublicAddress([...firewall_own_addresses, ...firewall_external_ips, kube_addresses[inventory_hostname] ?? ''], firewall_networks) %>
 firewall_may_restrict: <%= firewall_listed.length > 0 || (firewall_close_overlay ?? firewall_is_public) %>
@@ -81,7 +84,9 @@ firewall_subjects: <%= firewall_wanted.filter(subject => firewall_closes_more ||
 firewall_guards_api: <%= firewall_kinds.length > 0 && (facts.init !== 'systemd' || facts.firewall.nftables === 'absent') %>
 firewall_needs_table: <%= firewall_listed.filter(subject => subject !== 'api' || !firewall_guards_api) %>
 firewall_expected: <%= kubeWithOverlay(firewall_needs_table, (firewall_close_overlay ?? firewall_is_exposed) && firewall_has_overlay) %>
-firewall_closings: <%= kubeClosings(ansible_play_hosts, hostvars) %>
+firewall_closings: <%= kubeClosings(ansible_play_hosts, hostvars, 'will') %>
+# A run that asks nothing shows its plan once the hosts are prepared, and so after the ports have closed.
+firewall_planned_closings: "<%= ansible_check_mode ? firewall_closings : kubeClosings(ansible_play_hosts, hostvars, 'now') %>"
 firewall_required: <%= kubeRequiringSettings(firewall_listed, firewall_kinds.length > 0, firewall_close_overlay === true && firewall_has_overlay) %>
 firewall_can_load: <%= vars.firewall_loadable?.stdout !== '' %>
 

@@ -1,9 +1,10 @@
 import { randomInt } from 'node:crypto'
+import { setTimeout } from 'node:timers/promises'
 import { defineModule, z } from 'tsplay'
-import { int, text } from 'tsplay/kit'
+import { int, outputText, seconds, text } from 'tsplay/kit'
 import { secretOf, selectorOf } from 'tsplay/roles/lib/k3s/agent-credential.js'
 import { kubectl, kubectlLine } from 'tsplay/roles/lib/kubernetes/args.js'
-import { getKind, mustKubectl } from 'tsplay/roles/lib/kubernetes/client.js'
+import { type Client, getKind, mustKubectl, runKubectl } from 'tsplay/roles/lib/kubernetes/client.js'
 import { parseToken } from 'tsplay/roles/lib/ownership/k3s/token.js'
 
 const args = z.strictObject({
@@ -16,6 +17,7 @@ const args = z.strictObject({
     .describe('The time after which the token expires, such as 1h. 0 means never.'),
   kubectl,
   timeout: int.default(20).describe('The time limit of a request, in seconds.'),
+  wait: seconds.default(20).describe('How long to wait after each write until the server accepts the token.'),
 })
 type Args = z.output<typeof args>
 
@@ -23,11 +25,26 @@ const random = (length: number): string => Array.from({ length }, () => randomIn
 
 const namespace = '--namespace=kube-system'
 
+/** Waits until the API server accepts the token. It looks only in its cache of Secrets, which can lag, or lose an event. */
+async function isAccepted(client: Client, token: string, wait: number): Promise<boolean> {
+  const review = { apiVersion: 'authentication.k8s.io/v1', kind: 'TokenReview', spec: { token } }
+  const path = `/apis/${review.apiVersion}/tokenreviews`
+  const words = ['create', '--raw', path, '-f', '-', `--request-timeout=${client.timeout}s`]
+  const end = Date.now() + wait * 1000
+  for (;;) {
+    const { code, stdout } = await runKubectl(client, words, [review])
+    if (code === 0 && JSON.parse(outputText(stdout)).status?.authenticated === true) return true
+    if (Date.now() >= end) return false
+    await setTimeout(1000)
+  }
+}
+
 export const k3sJoinToken = defineModule({
   name: 'k3s_join_token',
   doc: {
     summary: 'Make the cluster accept the join token of a node, and no earlier one of that node',
-    description: 'Runs on a server. Returns the token as `text`, without the hash of the CA. Use `no_log`.',
+    description:
+      'Runs on a server. Returns the token as `text`, without the hash of the CA. After a change, `accepted` tells whether this server accepts it. Use `no_log`.',
     examples: ['- k3s_join_token: { node: agent-1, kubectl: k3s kubectl }\n  no_log: true\n  register: join'],
   },
   args,
@@ -50,14 +67,17 @@ export const k3sJoinToken = defineModule({
     const expires = [secret, ...found].some(({ data }) => 'expiration' in Object(data))
     if (found.length === 1 && names.length === 1 && !expires) return undefined
     const former = given === null && found.length === 0 ? [] : names
-    return { summary: [`register the join token of ${node}`], data: { secret, former } }
+    return { summary: [`register the join token of ${node}`], data: { secret, former, token } }
   },
-  async apply(host, { kubectl, timeout }, { data: { secret, former } }) {
+  async apply(host, { kubectl, timeout, wait }, { data: { secret, former, token } }) {
     const client = { host, kubectl: kubectlLine(kubectl), timeout }
-    if (former.length > 0)
-      await mustKubectl(client, ['delete', 'secret', ...former, namespace, '--ignore-not-found'])
-    await mustKubectl(client, ['create', '-f', '-'], [secret])
-    return {}
+    const register = async (replaced: readonly string[]): Promise<boolean> => {
+      if (replaced.length > 0)
+        await mustKubectl(client, ['delete', 'secret', ...replaced, namespace, '--ignore-not-found'])
+      await mustKubectl(client, ['create', '-f', '-'], [secret])
+      return isAccepted(client, token, wait)
+    }
+    return { accepted: (await register(former)) || (await register([secret.metadata.name])) }
   },
   result: (_args, { token }) => ({ text: token }),
 })

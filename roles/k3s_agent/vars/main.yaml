@@ -1,5 +1,7 @@
 k3s_agent_token_host: <%= vars.k3s_answering_api_host ?? vars.k3s_source_server ?? k3s_first_server %>
-k3s_join_token_host: <%= vars.k3s_answering_api_host ?? k3s_kubectl_host %>
+# If the agent joins through a server, that one must know the token.
+k3s_join_token_host: <%= vars.k3s_answering_api_host ?? k3s_entry.server ?? k3s_kubectl_host %>
+k3s_join_token_wait: <%= 20 * cluster_timeout_factor %>
 k3s_has_agent_token: <%= k3sHasAgentToken(vars.k3s_tokens) %>
 # The token of the servers. It never goes to an agent that lacks it.
 k3s_cluster_token: <%= vars.k3s_server_token_now ?? vars.k3s_tokens?.results?.[0]?.text ?? null %>

@@ -27,6 +27,16 @@
 - import_tasks: compare-ca.yaml
   when: facts.k3s.role !== null
 
+- name: Refuse a chain that k3s cannot use
+  assert:
+    code: wrong-option
+    that: k3s_ca_changes.unusable === null
+    fail_msg: "<%= k3s_ca_given.dir %>: <%= k3s_ca_changes.unusable ?? '' %>, so current versions of k3s do not start with it. Nothing was changed"
+    setting: ca_dir
+    remedies: [Append a whole chain whose certificates all have keyCertSign]
+    quiet: true
+  when: facts.k3s.role !== null
+
 - name: Require confirmation for CAs that disconnect the nodes
   assert:
     code: disruptive-ca

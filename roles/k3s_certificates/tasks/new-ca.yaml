@@ -10,6 +10,7 @@
   when: ca_dir !== null
 
 - import_tasks: save-ca.yaml
+  vars: { tsplay_topic: step }
   when: k3s_ca_differs && inventory_hostname === k3s_ca_first_server
 
 - import_tasks: restart-all.yaml

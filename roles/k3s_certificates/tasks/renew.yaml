@@ -11,5 +11,5 @@
       timeout: <%= 120 * cluster_timeout_factor %>
   always:
     - name: Start k3s
-      k3s_start: { unit: <%= k3s_unit %>, timeout: <%= k3s_start_timeout %> }
+      k3s_start: { unit: <%= k3s_unit %>, data_dir: <%= k3s_data_dir %>, timeout: <%= k3s_start_timeout %> }
       register: k3s_started

@@ -15,8 +15,11 @@
 
 - import_tasks: password.yaml
 
+# The restored Node may have another subnet.
+- include_role: { name: k3s_service, tasks_from: drop-subnet }
+
 - name: Start k3s-agent
-  k3s_start: { unit: <%= k3s_unit %>, timeout: <%= k3s_start_timeout %> }
+  k3s_start: { unit: <%= k3s_unit %>, data_dir: <%= k3s_data_dir %>, token_grace: <%= k3s_token_grace %>, timeout: <%= k3s_start_timeout %> }
   register: k3s_started
 
 - import_tasks: ready.yaml

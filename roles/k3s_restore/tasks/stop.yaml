@@ -4,3 +4,7 @@
 
 - include_role: { name: k3s_power, tasks_from: stopped.yaml }
   when: k3s_restore_needs_stop && !k3s_is_new_server
+
+# The restored Node may have another subnet.
+- include_role: { name: k3s_service, tasks_from: drop-subnet }
+  when: k3s_restore_needs_stop && !k3s_is_new_server

@@ -1,5 +1,5 @@
 import { defineModule, ModuleFailure, z } from 'tsplay'
-import { bool, outputText, seconds, service, shellScript, withCode } from 'tsplay/kit'
+import { bool, outputText, path, seconds, service, shellScript, withCode } from 'tsplay/kit'
 import { logPatterns } from 'tsplay/roles/lib/k3s/service/failures.js'
 import { logFunctions, logValues, readLog, unit } from 'tsplay/roles/lib/k3s/service/log.js'
 
@@ -7,6 +7,10 @@ const args = z.strictObject({
   unit,
   restart: bool.default(false).describe('Restart the service if it is running.'),
   timeout: seconds.default(600).describe('Time limit of the start, in seconds.'),
+  data_dir: path.default('/var/lib/rancher/k3s').describe('The data directory of k3s.'),
+  token_grace: seconds
+    .default(0)
+    .describe('For how many seconds the servers may refuse the token, because it is new.'),
 })
 
 type Args = z.output<typeof args>
@@ -21,14 +25,44 @@ const asService = ({ unit: name, restart, timeout }: Args) =>
 const script = shellScript(
   'k3s-start',
   'apply',
-  ['unit', 'verb', 'limit', 'errors', 'repeated', 'permanent', 'transient'],
+  [
+    'unit',
+    'verb',
+    'limit',
+    'data',
+    'grace',
+    'errors',
+    'repeated',
+    'refusal',
+    'rejected',
+    'permanent',
+    'transient',
+  ],
   `${logFunctions}find_init
 exit_with() { echo "$1"; log_errors; exit 0; }
 start() {
   exec >/dev/null 2>&1 </dev/null
   if [ "$init" = systemd ]; then exec systemctl "$verb" -- "$unit"; else exec rc-service "$unit" "$verb"; fi
 }
-is_crash_looping() { [ "$(log_since | grep -E -e "$errors" | grep -cE -e "$repeated")" -ge 3 ]; }
+count_errors() { printf '%s\\n' "$logged" | grep -cE -e "$1"; }
+# k3s reads the certificate at each attempt. One that has appeared since the last look is not the rejected one.
+drop_rejected_certificate() {
+  former_rejections=$rejections former_certificate=$certificate
+  rejections=$(count_errors "$rejected") certificate=$(cat "$data/agent/client-kubelet.crt" 2>/dev/null)
+  if [ "$rejections" -gt "$former_rejections" ] && [ -n "$certificate" ] && [ "$certificate" = "$former_certificate" ]; then
+    # The new Node may get another subnet, which flannel writes only after the first pods have started.
+    rm -f "$data/agent/client-kubelet.crt" "$data/agent/client-kubelet.key" /run/flannel/subnet.env
+  fi
+}
+rejections=0 certificate='' excused=0
+# Repairs what it can, and fails if the log shows that k3s cannot start.
+check_log() {
+  logged=$(log_since | grep -E -e "$errors")
+  drop_rejected_certificate
+  refusals=$(count_errors "$refusal")
+  [ "$(date +%s)" -ge $((began + grace)) ] || excused=$refusals
+  [ $(($(count_errors "$repeated") + refusals - excused)) -lt 3 ]
+}
 deadline=$(($(date +%s) + limit))
 is_past_deadline() { [ "$(date +%s)" -ge "$deadline" ]; }
 if [ "$init" = systemd ]; then
@@ -54,7 +88,7 @@ while :; do
   while kill -0 "$job" 2>/dev/null; do
     count=$((count + 1))
     if is_past_deadline; then kill "$job"; exit_with timeout; fi
-    if [ $((count % 10)) -eq 0 ] && is_crash_looping; then kill "$job"; exit_with crash_loop; fi
+    if [ $((count % 10)) -eq 0 ] && ! check_log; then kill "$job"; exit_with crash_loop; fi
     sleep 0.3
   done
   if wait "$job"; then break; fi
@@ -71,7 +105,7 @@ done
 # OpenRC does not wait until k3s is up.
 if [ "$init" = openrc ] && [ -f "$log" ]; then
   until log_since | grep -q 'is up and running' || is_past_deadline; do
-    is_crash_looping && exit_with crash_loop
+    check_log || exit_with crash_loop
     sleep 1
   done
 fi
@@ -91,7 +125,7 @@ export const k3sStart = defineModule({
     summary: 'Start k3s, and wait until it runs or its log shows that it cannot start',
     description:
       'Also enables the service. k3s retries forever if the cluster rejects it, so the module fails as soon as the log shows that. If k3s exits for ' +
-      'another reason, it is started up to three times. `began` of the result is the time of the start, as `since` of `k8s_wait` takes it. ' +
+      'another reason, it is started up to three times. If the cluster rejects the certificate of the kubelet, that is deleted, so that k3s uses its token. `began` of the result is the time of the start, as `since` of `k8s_wait` takes it. ' +
       'A failure has the fields of `k3s_log`.',
     examples: ['- name: Restart the agent\n  k3s_start: { unit: k3s-agent, restart: true }'],
   },
@@ -109,11 +143,25 @@ export const k3sStart = defineModule({
       return { summary: [`wait for the start of ${args.unit}.service`], differences: [], data: 'wait' }
     return change && { ...change, data: args.restart && !isDown ? 'restart' : 'start' }
   },
-  async apply(host, { unit, timeout }, { data: action }) {
+  async apply(host, { unit, timeout, data_dir: data, token_grace: grace }, { data: action }) {
     // If a start is already in progress, `systemctl start` waits for it.
     const verb = action === 'wait' ? 'start' : action
-    const { final: repeated, lasting: permanent, passing: transient } = logPatterns
-    const values = { unit, verb, limit: `${Math.ceil(timeout)}`, repeated, permanent, transient }
+    const { final: repeated, refusal, rejectedCertificate: rejected } = logPatterns
+    const patterns = {
+      repeated,
+      refusal,
+      rejected,
+      permanent: logPatterns.lasting,
+      transient: logPatterns.passing,
+    }
+    const values = {
+      unit,
+      verb,
+      data,
+      limit: `${Math.ceil(timeout)}`,
+      grace: `${Math.ceil(grace)}`,
+      ...patterns,
+    }
     const completed = await host.run(
       script({ ...values, ...logValues }, { timeoutMs: (timeout + 60) * 1000 }),
     )

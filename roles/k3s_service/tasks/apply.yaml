@@ -23,15 +23,13 @@
   include_tasks: rejoin.yaml
   when: k3s_found.rejoins && !ansible_check_mode
 
-- name: Let the agent register again with its token
-  when: k3s_found.unregistered && facts.k3s.role === 'agent' && !ansible_check_mode
-  block:
-    # The running agent could get a new certificate, and be restarted before it has its node.
-    - name: Stop k3s
-      service: { name: "<%= facts.k3s.unit ?? k3s_unit %>", state: stopped }
-      when: k3s_due.start === 'restart'
+- name: Let the node register again
+  include_tasks: register-again.yaml
+  when: k3s_found.unregistered && facts.k3s.role !== null && !ansible_check_mode
 
-    - include_tasks: drop-certificate.yaml
+- name: Delete the external addresses that flannel no longer uses
+  include_tasks: flannel-addresses.yaml
+  when: k3s_due.formerAddresses !== undefined && kube_api_host !== null
 
 - name: Switch to the wanted binary
   include_tasks: switch.yaml

@@ -27,6 +27,13 @@
     k3s_watches: <%= kube_saves && kube_since !== null && kube_turn.wait !== null %>
     kube_seen_ready: "<%= k3s_watches ? vars.k3s_watched?.msg === undefined : vars.k3s_start_is_open === true %>"
 
+- name: Delete the external addresses of flannel, now that the API is back
+  when: k3s_due.formerAddresses === 'all' && kube_api_host === null && !ansible_check_mode
+  block:
+    - include_role: { name: kube_cluster, tasks_from: survey/api }
+
+    - include_tasks: flannel-addresses.yaml
+
 - import_tasks: new-node.yaml
 
 # Do this before recording Ready, so that the next run repeats both steps if this one is interrupted in between.

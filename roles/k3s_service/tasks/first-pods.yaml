@@ -13,7 +13,7 @@
   when: vars.k3s_start_is_open === true
   block:
     - name: Wait until k3s has started
-      k3s_start: { unit: <%= k3s_unit %>, timeout: <%= k3s_start_timeout %> }
+      k3s_start: { unit: <%= k3s_unit %>, data_dir: <%= k3s_data_dir %>, timeout: <%= k3s_start_timeout %> }
       changed_when: false
 
     - name: Record that k3s has started

@@ -2,7 +2,7 @@
 - import_tasks: state.yaml
 
 - name: Start k3s with its previous files
-  k3s_start: { unit: <%= k3s_unit %>, restart: <%= k3s_state.outdated %>, timeout: <%= k3s_start_timeout %> }
+  k3s_start: { unit: <%= k3s_unit %>, data_dir: <%= k3s_data_dir %>, restart: <%= k3s_state.outdated %>, timeout: <%= k3s_start_timeout %> }
   register: k3s_resumed
 
 - import_role: { name: kube_rolling, tasks_from: wait }

@@ -18,7 +18,7 @@
         <%= k3s_openrc ? ['/etc/init.d/' + facts.k3s.unit] : ['', '.env', '.d'].map(suffix => `${systemd_dir}/${facts.k3s.unit}.service${suffix}`) %>
 
 - name: Start k3s
-  k3s_start: { unit: <%= k3s_unit %>, restart: <%= k3s_restart %>, timeout: <%= k3s_start_timeout %> }
+  k3s_start: { unit: <%= k3s_unit %>, data_dir: <%= k3s_data_dir %>, token_grace: <%= k3s_token_grace %>, restart: <%= k3s_restart %>, timeout: <%= k3s_start_timeout %> }
   register: k3s_started
 
 - name: Record the loaded files

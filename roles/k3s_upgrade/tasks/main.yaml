@@ -44,6 +44,16 @@
     quiet: true
   when: k3s_enables_uploads
 
+- name: Check that the new version accepts the CA
+  when: kube_is_server && k3sBeginsCheckingChain(k3s_running, k3s_release)
+  block:
+    - name: Read the CA of the API
+      inspect: { script: '[ ! -e "$1" ] || cat "$1"', argv: ['<%= k3s_data_dir %>/server/tls/server-ca.crt'] }
+      register: k3s_server_ca
+
+    - name: Refuse a chain that the new version ignores
+      kube_refuse: { problems: "<%= k3sChainProblems(k3s_server_ca.stdout, k3s_release) %>" }
+
 # The plan itself is made once the hosts are prepared, when it is known which of them restart.
 - name: Check the quorum and the version skew
   import_role: { name: kube_plan, tasks_from: decide }

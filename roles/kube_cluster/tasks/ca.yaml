@@ -1,7 +1,7 @@
 # Runs on the server that creates the cluster, before its first start. The other servers get the CAs from the cluster.
 - import_tasks: ca/compare.yaml
 
-- name: Refuse a chain in a client CA
+- name: Refuse a chain that is unsafe, or that k3s cannot use
   assert:
     code: wrong-setting
     that: kube_ca_compared.warnings.length === 0

@@ -1,6 +1,6 @@
 import { pure } from 'tsplay'
 import type { Variables as ClusterVariables } from 'tsplay/roles/kube_common/interface.js'
-import type { Hosts, HostVars } from 'tsplay/roles/lib/cluster/types.js'
+import type { Hosts, HostVars, Text } from 'tsplay/roles/lib/cluster/types.js'
 import { preflightTargets } from 'tsplay/roles/lib/host/preflight/targets.js'
 import type { Patient } from 'tsplay/roles/lib/status/diagnosis/types.js'
 
@@ -30,4 +30,20 @@ export const kubeBlockedPorts = pure(
       const host = targets[`${address}/${port}`]
       return host && ['silent', 'unreachable'].includes(kind) ? { host, address, port } : []
     }),
+)
+
+/** Returns the `ADDRESS/PORT` of the server in an agent's settings, or nothing if it is a server of the inventory. */
+export const kubeOtherServer = pure((url: Text, serverNames: Readonly<Record<string, Hosts>>): string => {
+  const { hostname, port } = URL.parse(url ?? '') ?? {}
+  const address = hostname?.replace(/^\[|\]$/g, '')
+  return !address || Object.values(serverNames).flat().includes(address) ? '' : `${address}/${port || 443}`
+})
+
+/** Reads from the output of preflight's probe.sh whether that server has not accepted a connection. */
+export const kubeDeadServer = pure(
+  (target: string, lines: readonly string[], endpoint: string): Patient['deadServer'] => {
+    const [address = '', port] = target.split('/')
+    const hasFailed = lines.some((line) => line.endsWith(` ${address} ${port}`))
+    return hasFailed ? { address, isEndpoint: address === endpoint } : undefined
+  },
 )

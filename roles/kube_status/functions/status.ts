@@ -114,6 +114,7 @@ export const kubeStatusEvidence = pure(
         : String(input.kube_kubelet.node_ip ?? '')
             .split(/[, ]+/)
             .filter(Boolean),
+    unfinished: input.facts[input.kube_distribution]?.unfinished,
     checksNetwork: input.cluster_network_check,
     apiError: input.kube_cluster_info?.error ?? null,
   }),

@@ -77,6 +77,9 @@ export const kubeStatusModule = defineControl({
     backup_age: int.nullable().default(null).describe('Age of the newest scheduled backup, in seconds.'),
     said: z.string().nullable().default(null).describe('Nodes and pods as JSON, from a server.'),
     asked: bool.default(true).describe('Whether the run includes a server.'),
+    node_subnets: bool
+      .default(false)
+      .describe('Whether pods get their addresses from the subnets of their nodes.'),
     agentless: z
       .array(z.looseObject({ learner: bool, healthy: bool }))
       .default([])
@@ -139,6 +142,7 @@ export const kubeStatusModule = defineControl({
     backup_age: backupAge,
     said,
     asked,
+    node_subnets: usesSubnets,
     min_days: minDays,
     database,
     agentless,
@@ -170,6 +174,7 @@ export const kubeStatusModule = defineControl({
       voters,
       zones,
       asked,
+      usesSubnets,
       assessment,
       repair: {
         members: etcd ? members : [],

@@ -8,7 +8,7 @@
   register: kube_probed
 
 - include_role: { name: preflight, tasks_from: reach }
-  vars: { preflight_reached: <%= Object.keys(kube_status_targets) %> }
+  vars: { preflight_reached: <%= Object.keys(kube_status_targets) %>, preflight_reached_endpoint: <%= kube_status_other_server %> }
   when: kube_status_peers.length > 1 && kube_status_peers.includes(inventory_hostname)
 
 - name: Query the cluster
@@ -54,7 +54,7 @@
 - include_role: { name: kube_cluster, tasks_from: steps/members }
 
 - include_role: { name: firewall, tasks_from: status }
-  when: kube_status_is_node
+  vars: { firewall_checks_lists: <%= kube_status_is_node %> }
 
 - include_role: { name: kube_cluster, tasks_from: volumes/awaited }
   vars: { kube_volumes_host: <%= kube_status_answered %>, kube_awaited_claims: <%= kube_status_waits %> }
@@ -92,6 +92,7 @@
       open-overlay: <%= kubeFirewallWarnings(ansible_play_hosts, hostvars) %>
     said: <%= kube_status_said %>
     asked: <%= kube_servers.some(host => ansible_play_hosts_all.includes(host)) %>
+    node_subnets: <%= kube_networks.node_subnets %>
     agentless: <%= kube_status_members.agentless ?? [] %>
     voters: <%= kube_status_members.voters ?? {} %>
     zones: { label: <%= cluster_zone_label %>, etcd: <%= kube_etcd_zones %> }

@@ -27,6 +27,8 @@ kube_status_peers: <%= ansible_play_hosts.filter(host => hostvars[host].kube_own
 kube_status_servers: <%= kube_status_peers.filter(host => kube_servers.includes(host)) %>
 kube_status_targets: "<%= kubeStatusTargets(inventory_hostname, kube_is_server ? kube_status_peers : kube_status_servers, kube_addresses, hostvars, kube_distribution) %>"
 
+kube_status_other_server: "<%= kube_is_server ? '' : kubeOtherServer(facts.k3s?.server ?? null, kube_server_names) %>"
+
 # The argument `hosts` of the module kube_status.
 kube_status_hosts: <%= kubeStatusHosts({ kube_nodes, ansible_play_hosts_all, hostvars, kube_status_silent, kube_servers }) %>
 kube_status_host:
@@ -41,5 +43,6 @@ kube_status_host:
   runtime: <%= container_runtime %>
   cgroups: <%= vars.cgroup_effective ?? {} %>
   blocked: "<%= vars.preflight_reach ? kubeBlockedPorts(kube_status_targets, vars.preflight_reach.stdout_lines) : [] %>"
-  evidence: <%= kubeStatusEvidence({ kube_probed, facts, kube_kubelet, kube_cluster_info, kube_distribution, cluster_network_check }, vars.ansible_host, vars.kube_status_log, vars.kube_status_cache) %>
+  evidence: "<%= { ...kube_status_evidence, table: vars.firewall_state, deadServer: kubeDeadServer(kube_status_other_server, vars.preflight_reach?.stdout_lines ?? [], api_endpoint) } %>"
+kube_status_evidence: <%= kubeStatusEvidence({ kube_probed, facts, kube_kubelet, kube_cluster_info, kube_distribution, cluster_network_check }, vars.ansible_host, vars.kube_status_log, vars.kube_status_cache) %>
 kube_status_silent: { look: null, node_name: null, is_node: false, digests: [], wanted: null, runtime: '-', cgroups: {} }

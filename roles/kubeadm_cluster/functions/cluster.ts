@@ -75,7 +75,14 @@ export const kubeadmPatches = pure((patches: readonly Patch[], spreadsDns: boole
 })
 
 export const kubeadmNetworks = pure(
-  ({ kubeadm_cluster_document: cluster }: { kubeadm_cluster_document: ClusterDocument }) => ({
+  ({
+    kubeadm_cluster_document: cluster,
+    kubeadm_pod_network: network,
+  }: {
+    kubeadm_cluster_document: ClusterDocument
+    kubeadm_pod_network: string
+  }) => ({
+    node_subnets: ['flannel', 'bridge'].includes(network),
     pods: cluster.networking.podSubnet.split(',').filter(Boolean),
     services: cluster.networking.serviceSubnet.split(','),
     domain: cluster.networking.dnsDomain,

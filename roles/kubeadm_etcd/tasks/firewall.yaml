@@ -6,4 +6,4 @@
   vars:
     firewall_cluster: <%= kubeadmEtcdFirewall(kubeadm_etcd_addresses, kubeadm_servers, hostvars) %>
     firewall_unknown_peers: []
-    firewall_restricts: false
+    firewall_is_node: false

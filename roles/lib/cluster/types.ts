@@ -26,8 +26,12 @@ export interface Installed {
   readonly installed: string | null
   /** Set if an unfinished restore has begun to replace the data of this server. */
   readonly restoring?: boolean
+  readonly unfinished?: readonly UnfinishedOperation[]
   readonly empty_token?: EmptyToken
 }
+
+/** An operation that has left its mark on a host, and that `apply` does not finish. */
+export type UnfinishedOperation = 'token' | 'service-key' | 'ca' | 'certificates' | 'encryption'
 
 /** The token file of a server that has lost its content. */
 export interface EmptyToken {

@@ -1,6 +1,6 @@
 import { createPublicKey, type KeyObject, type X509Certificate } from 'node:crypto'
 import { isIssuedBy } from '../cluster/certificates.js'
-import { CaFileError, certificatesIn, keysIn, keyText, pathLength } from './pem.js'
+import { CaFileError, certificatesIn, hasCertSign, keysIn, keyText, pathLength } from './pem.js'
 
 /** The CA files of a distribution, as defined by its variable `kube_authorities`. */
 export interface Layout {
@@ -150,8 +150,35 @@ export function hostFiles({ authorities, serviceKeys }: Authorities, layout: Lay
   ]
 }
 
-/** Warns about client CA files that contain a chain, because every certificate in such a file is a trust anchor. */
+/**
+ * Returns why current releases of k3s trust nothing in this server-ca.crt. In a file with several certificates, they ignore each
+ * without keyCertSign, and need a chain from the first one to a root.
+ */
+export function bundleProblem([first, ...issuers]: Authority['certificates']): string | undefined {
+  const usable = issuers.filter(hasCertSign)
+  const hasChain = usable.some((root) => isIssuedBy(root, root) && chainOf(first, root, usable))
+  if (issuers.length === 0 || (hasChain && hasCertSign(first))) return undefined
+  const lacking = [first, ...issuers].filter((certificate) => !hasCertSign(certificate))
+  return lacking.length > 0
+    ? `server-ca.crt has ${lacking.map(quotedSubject).join(', ')} without the key usage keyCertSign`
+    : 'the chain in server-ca.crt does not end with its root'
+}
+
+/** Returns the faults of chains. A new cluster is refused for them, and a running one gets a warning. */
 export function trustWarnings({ authorities }: Authorities): string[] {
+  const problem = bundleProblem(authorities[0]!.certificates)
+  const remedy =
+    'Append a whole chain whose certificates all have keyCertSign, or keep only the first certificate'
+  return [
+    ...(problem === undefined
+      ? []
+      : [`${problem}, so current versions of k3s do not start with it. ${remedy}`]),
+    ...clientChainWarnings(authorities),
+  ]
+}
+
+/** Every certificate in the file of a client CA is a trust anchor. */
+function clientChainWarnings(authorities: readonly Authority[]): string[] {
   const chained = authorities.slice(1).filter(({ certificates }) => certificates.length > 1)
   if (chained.length === 0) return []
   return [

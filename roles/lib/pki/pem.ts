@@ -50,6 +50,12 @@ const isSupported = ({ asymmetricKeyType: type, asymmetricKeyDetails: details }:
 export const keyText = (key: KeyObject): string =>
   key.export({ type: key.asymmetricKeyType === 'rsa' ? 'pkcs1' : 'sec1', format: 'pem' }).toString()
 
+/** Whether the certificate has the key usage keyCertSign. Node.js takes a CA without any key usage for one that has it. */
+export function hasCertSign({ raw }: X509Certificate): boolean {
+  const bits = /^(?:..)*?0603551d0f(?:0101ff)?04..03..0.(..)/.exec(raw.toString('hex'))?.[1] ?? '0'
+  return (Number.parseInt(bits, 16) & 0x04) !== 0
+}
+
 /** Returns the certificate's path length constraint. Node.js does not expose basicConstraints, so this searches the DER. */
 export function pathLength({ raw }: X509Certificate): number {
   const limit = /^(?:..)*?0603551d13(?:0101ff)?040830060101ff0201(..)/.exec(raw.toString('hex'))?.[1]

@@ -27,7 +27,18 @@ export interface HostView {
   readonly blocked?: Patient['blocked']
   /** Without it, the host is not diagnosed. */
   readonly evidence?:
-    | Pick<Patient, 'probe' | 'clockMs' | 'address' | 'pinned' | 'apiError' | 'checksNetwork'>
+    | Pick<
+        Patient,
+        | 'probe'
+        | 'clockMs'
+        | 'address'
+        | 'pinned'
+        | 'apiError'
+        | 'checksNetwork'
+        | 'table'
+        | 'deadServer'
+        | 'unfinished'
+      >
     | undefined
 }
 
@@ -146,6 +157,7 @@ export function hostOf(view: HostView, nodes: readonly Node[] | null, request: H
     ...{ ready: node?.ready ?? null, voter: node?.voter ?? null, cordoned: node?.cordoned ?? null },
     ...{ certificate_days: certificateDays, cgroup_driver: cgroup, kubelet_cgroup_driver: kubelet },
     ...{ runtime: view.runtime, firewall: probeValue('firewall'), roles: node?.roles ?? null },
+    firewall_table: view.evidence?.table?.subjects ?? [],
     problems: textsOf(problems),
     drift: textsOf(drift),
   } as const

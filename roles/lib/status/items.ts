@@ -22,7 +22,9 @@ export interface ClusterItem {
   }
   readonly spec?: {
     readonly unschedulable?: boolean
+    readonly podCIDRs?: readonly string[]
     readonly nodeName?: string
+    readonly hostNetwork?: boolean
     readonly renewTime?: string
     readonly volumes?: readonly {
       readonly name: string
@@ -34,6 +36,7 @@ export interface ClusterItem {
     readonly nodeInfo?: { readonly kubeletVersion: string }
     readonly addresses?: readonly { readonly address: string; readonly type?: string }[]
     readonly phase?: string
+    readonly podIP?: string
     readonly reason?: string
     readonly containerStatuses?: readonly {
       readonly ready?: boolean

@@ -39,6 +39,9 @@ function summarizeValue(
   return [`${name}: ${others.length === 0 ? only : all.join(', ')}`]
 }
 
+const firewallText = ({ firewall, firewall_table: table }: Reachable): string | null =>
+  table.length === 0 ? firewall : `${firewall === 'none' ? '' : `${firewall} and `}the table tsplay-web`
+
 /** The maximum number of problems to list. The rest are only counted. */
 const maxProblems = 20
 
@@ -129,7 +132,7 @@ export function statusLines(
     ...summarizeValue('cgroup driver', hosts, ({ cgroup_driver: driver, runtime }) =>
       driver === null ? null : `${driver}${runtime === options.distribution ? '' : ` (${runtime})`}`,
     ),
-    ...summarizeValue('firewall', hosts, ({ firewall }) => firewall),
+    ...summarizeValue('firewall', hosts, firewallText),
     ...status.warnings.map((warning) => `warning: ${warning}`),
   ]
   return [...summary.map((line) => prose(line)), ...end]

@@ -23,6 +23,7 @@ import {
   podText,
   silentNodes,
 } from './items.js'
+import { strayPods } from './network/stray-pods.js'
 
 /** Returns all hosts as `matchHosts` takes them. A host that was read names its node. */
 function inventoryOf({ hosts, others = [] }: StatusRequest): InventoryHost[] {
@@ -51,6 +52,8 @@ export interface StatusRequest extends NodeContext, HostContext {
   readonly items: readonly ClusterItem[] | null
   /** Whether any server was queried. False if --limit excludes all servers, in which case the nodes are unknown. */
   readonly asked: boolean
+  /** Whether pods get their addresses from the subnets of their nodes. Calico and Cilium have their own ranges. */
+  readonly usesSubnets?: boolean
   /** Members of etcd that are not nodes. */
   readonly agentless?: readonly { readonly learner: boolean; readonly healthy: boolean }[]
   readonly repair?:
@@ -145,7 +148,7 @@ const listedCauses: readonly Diagnosis['cause'][] = [
 ]
 
 function caseOf(
-  { repair, assessment, cluster, distribution, hosts: views, now }: StatusRequest,
+  { repair, assessment, cluster, distribution, hosts: views, now, items, usesSubnets }: StatusRequest,
   hosts: readonly HostStatus[],
   nodes: readonly Node[] | null,
   unlisted: readonly string[],
@@ -194,6 +197,7 @@ function caseOf(
     members: listed ?? repair.members.filter((name) => !isEmpty(name)),
     distribution: distribution === 'kubeadm' ? 'kubeadm' : 'k3s',
     hosts: patients,
+    strayPods: usesSubnets ? strayPods(items ?? []) : [],
     unreachable,
     now: now.getTime(),
   }

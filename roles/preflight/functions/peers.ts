@@ -10,13 +10,17 @@ export const kubePreflightPeers = pure(
     hosts: Hosts,
     addresses: Readonly<Record<string, string>>,
     hostvars: HostVars<
-      Pick<ClusterVariables, 'kube_ports' | 'kube_installed'> & Pick<ClusterParams, 'kube_is_empty'>
+      Pick<ClusterVariables, 'kube_ports' | 'kube_installed'> &
+        Pick<ClusterParams, 'kube_is_empty'> & { preflight_has_table: boolean }
     >,
+    /** The ports that tsplay's table can close to this host. */
+    restricted: readonly string[],
   ): Peer[] =>
     hosts.map((host) => ({
       address: addresses[host]!.split(',')[0]!,
       ports: hostvars[host]!.kube_ports,
       // A host that is only assumed to be empty still has its tunnel.
       is_new: !hostvars[host]!.kube_installed.role && !hostvars[host]!.kube_is_empty,
+      closed: hostvars[host]!.preflight_has_table ? restricted : [],
     })),
 )

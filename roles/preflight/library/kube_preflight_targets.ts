@@ -16,7 +16,14 @@ export const kubePreflightTargetsModule = defineControl({
   args: z.strictObject({
     ports: portsArgument.describe(portsText),
     peers: z
-      .array(z.strictObject({ address: text, ports: portsArgument, is_new: bool.optional() }))
+      .array(
+        z.strictObject({
+          address: text,
+          ports: portsArgument,
+          is_new: bool.optional(),
+          closed: z.array(text).optional(),
+        }),
+      )
       .describe('The other nodes.'),
   }),
   readOnly: true,

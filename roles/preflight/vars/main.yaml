@@ -21,13 +21,18 @@ preflight_address_problems: "<%= preflight_address_problem === null ? [] : ['net
 
 # The nodes that a new node must reach. Hosts with an active firewall are excluded, because this run opens their ports later.
 preflight_is_firewalled: <%= vars.manage_firewall !== false && ['ufw', 'firewalld', 'nftables'].map(kind => facts.firewall[kind]).includes('active') %>
-preflight_open_hosts: <%= preflight_hosts.filter(host => !hostvars[host].preflight_is_firewalled) %>
-preflight_peers: <%= kubePreflightPeers(preflight_other_hosts, kube_addresses, hostvars) %>
+preflight_open_hosts: "<%= preflight_is_admitted ? preflight_hosts : preflight_hosts.filter(host => !hostvars[host].preflight_is_firewalled) %>"
+preflight_is_admitted: false
+# tsplay's own table closes only some ports, and the run opens these later too.
+preflight_has_table: <%= kubeHasTable(facts.firewall) %>
+preflight_restricted_ports: "<%= preflight_is_admitted ? [] : [String(kube_ports.api), kube_networks.node_ports] %>"
+preflight_peers: <%= kubePreflightPeers(preflight_other_hosts, kube_addresses, hostvars, preflight_restricted_ports) %>
 # Agents connect only to servers.
 preflight_open_servers: <%= preflight_open_hosts.filter(host => kube_servers.includes(host)) %>
 preflight_other_hosts: "<%= kube_is_server ? preflight_open_hosts.filter(host => host !== inventory_hostname) : preflight_open_servers %>"
 # Whether to probe the load balancer. It accepts connections only once a server is running.
-preflight_checks_balancer: <%= api_vip === null && kube_endpoint_server === null && kube_running_servers.some(host => preflight_open_servers.includes(host)) %>
+preflight_checks_balancer: <%= api_vip === null && kube_endpoint_server === null && kube_running_servers.some(host => preflight_open_apis.includes(host)) %>
+preflight_open_apis: <%= preflight_open_servers.filter(host => preflight_is_admitted || !hostvars[host].preflight_has_table) %>
 preflight_host_ports: "<%= kube_installed.role ? null : kube_host_ports %>"
 preflight_probe_args:
   - <%= kube_data_dir %>

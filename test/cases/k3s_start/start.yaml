@@ -81,3 +81,19 @@
   cleanup: systemctl disable --now case; rm /etc/systemd/system/case.service; systemctl daemon-reload
   args: { unit: case, timeout: 60 }
   expect: { error: "likely: a disk is full" }
+- name: waits for a new token that the servers refuse at first
+  needs: systemd
+  setup: |
+    cat >/etc/systemd/system/case.service <<'EOF'
+    [Service]
+    Type=notify
+    NotifyAccess=all
+    ExecStart=/bin/sh -c 'for n in 1 2 3 4 5 6 7 8; do echo "level=info msg=\\"server is not ready: not authorized\\""; sleep 0.5; done; systemd-notify --ready; sleep 1000'
+    [Install]
+    WantedBy=multi-user.target
+    EOF
+    systemctl daemon-reload
+  cleanup: systemctl disable --now case; rm /etc/systemd/system/case.service; systemctl daemon-reload
+  args: { unit: case, timeout: 60, token_grace: 60 }
+  expect: {}
+  verify: systemctl is-active case

@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import {
   expectOwnTokens,
+  killedTokenChange,
   reinstalledAgent,
   removedAgent,
   returnedAgent,
@@ -49,6 +50,8 @@ it('restores data that knows neither the present token of the servers nor those 
 })
 
 it('keeps a token that was saved before', () => savedToken(cluster))
+it('reports a killed change, and refuses another token until it is finished', () =>
+  killedTokenChange(cluster))
 it('revokes the former token of a reinstalled agent', () => reinstalledAgent(cluster))
 it('leaves a removed agent out of an upgrade', () => returnedAgent(cluster))
 it('revokes the token of a removed agent', () => removedAgent(cluster))

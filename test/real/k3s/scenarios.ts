@@ -15,6 +15,7 @@ import { dailyOrder } from '../shared/daily-uses.js'
 import { earlierSteps } from '../shared/earlier.js'
 import { ExampleCluster } from './example.js'
 import { installDatabase, installSqlite, removeNameServers } from './services.js'
+import { k3sSources } from './sources-scenario.js'
 import { checkAfter, steps } from './steps.js'
 import { type TopologyName, topologies } from './topologies.js'
 import { tutorialScenario } from './tutorial.js'
@@ -83,6 +84,7 @@ export const k3sScenarios = {
   ),
   'k3s-tutorial': tutorialScenario(testedBuild.program),
   'k3s-losses': k3sLosses,
+  'k3s-sources': k3sSources,
   'k3s-offsite-etcd': offsiteScenario('etcd'),
   'k3s-offsite-sqlite': offsiteScenario('sqlite'),
   'k3s-secrets': {

@@ -91,6 +91,24 @@ export async function returnedAgent(cluster: LossyCluster): Promise<void> {
   assert.match(await nodes(), new RegExp(`^agent-2 +Ready .*${RegExp.escape(next)}`, 'm'))
 }
 
+/** A token change is killed after k3s has stored the new token. The next run must not keep that in place of its own. */
+export async function killedTokenChange(cluster: LossyCluster): Promise<void> {
+  const [first, second] = ['first-token-of-the-test', 'second-token-of-the-test'].map((token) => {
+    writeFileSync(join(cluster.dir, token), token)
+    return `new_token_file=${join(cluster.dir, token)}`
+  }) as [string, string]
+  await cluster.kill('token', cluster.servers[0]!, '/var/lib/rancher/k3s/server/token', /first-token/, first)
+  await cluster.tsplay(['status', '--strict'], { exitCodes: [2] })
+  await cluster.refuses('unfinished', 'token', second)
+  assert.deepEqual(
+    (await cluster.status()).diagnoses.map(({ cause }) => cause),
+    ['unfinished'],
+  )
+  await cluster.tsplay([...cluster.firstCommand, '--yes'])
+  assert.equal(secretPart(await serverToken(cluster)), 'first-token-of-the-test')
+  assert.deepEqual((await cluster.status()).diagnoses, [])
+}
+
 export async function removedAgent(cluster: Cluster): Promise<void> {
   const token = await tokenOf(cluster, 'agent-2')
   await cluster.tsplay(['remove-node', 'agent-2', '--yes'])

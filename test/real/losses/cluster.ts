@@ -19,11 +19,14 @@ export class LossyCluster extends Cluster {
   readonly isReal: boolean
   /** The words of the first command in the text of the last status. */
   firstCommand: string[] = []
+  /** The package that an empty host gets, because it cannot reach a mirror. */
+  firewall: 'ufw' | 'nftables' | undefined
 
   constructor(lab: Lab, build?: Build) {
     super(lab, build)
     const { k3s, kubeadm } = stateOf(lab.dir)
     this.isReal = Boolean(k3s ?? kubeadm)
+    this.firewall = this.isReal && !kubeadm ? 'ufw' : undefined
   }
 
   /** Copies the inventory and the backups to another directory, and returns that. */
@@ -51,9 +54,9 @@ export class LossyCluster extends Cluster {
 
   async reinstall(hosts: readonly string[]): Promise<void> {
     await Promise.all(hosts.map((host) => this.lab.fresh(host)))
-    if (!this.isReal || isKubeadm(this)) return
-    await Promise.all(hosts.map((host) => this.lab.install(host, 'ufw')))
-    removeNameServers(this.lab, hosts)
+    const { firewall } = this
+    if (firewall) await Promise.all(hosts.map((host) => this.lab.install(host, firewall)))
+    if (this.isReal && !isKubeadm(this)) removeNameServers(this.lab, hosts)
   }
 
   unlist(hosts: readonly string[]): void {
@@ -80,7 +83,6 @@ export class LossyCluster extends Cluster {
     build = this.build,
   ): Promise<void> {
     this.configure(servers, agents)
-    this.set(vars)
     if (!isKubeadm(this))
       this.set({
         kubeadm_timeout: undefined,
@@ -88,6 +90,7 @@ export class LossyCluster extends Cluster {
         firewall_api_from: this.isReal ? [`${stateOf(this.lab.dir).subnet}.1`] : [],
         k3s_disable: ['traefik', 'servicelb', 'metrics-server', 'local-storage'],
       })
+    this.set(vars)
     await this.reinstall(this.hosts)
     await this.tsplay(['apply', '--yes'], { build })
     await this.addData()

@@ -29,7 +29,7 @@ const apiCa = (cluster: Cluster): string => (isKubeadm(cluster) ? 'ca' : 'server
 /** Configures custom CAs, and checks that a mismatched key is rejected without connecting to a host. Run before `create`. */
 export async function authorities(cluster: Cluster): Promise<void> {
   const root =
-    'req -x509 -newkey rsa:2048 -nodes -subj /CN=root -days 4000 -keyout root-ca.key -out root-ca.crt'
+    'req -x509 -newkey rsa:2048 -nodes -subj /CN=root -days 4000 -addext keyUsage=critical,keyCertSign -keyout root-ca.key -out root-ca.crt'
   await runOrThrow('openssl', root.split(' '), { cwd: cluster.dir })
   const pki = await makeAuthorities(cluster, '.')
   copyFileSync(join(cluster.dir, 'root-ca.key'), join(pki, 'root-ca.key'))

@@ -40,10 +40,12 @@ k3s_authorities:
   service_key: service.key
   service_public_key: null
   advice: "To replace them, run <%= tsplayCommand('certificates', { ca_dir: 'DIRECTORY' }) %>"
+k3s_has_flannel: <%= k3s_network.flannel_backend !== 'none' %>
 k3s_ports: <%= k3sPorts({ k3s_network }) %>
 k3s_networks:
   pods: <%= k3s_cluster_cidrs %>
   services: <%= k3s_service_cidrs %>
+  node_subnets: <%= k3s_has_flannel %>
   node_ports: <%= k3s_server_settings['service-node-port-range'] ?? '30000-32767' %>
   domain: <%= k3s_server_settings['cluster-domain'] ?? 'cluster.local' %>
   manager_args: <%= [k3s_server_settings['kube-controller-manager-arg'] ?? []].flat() %>

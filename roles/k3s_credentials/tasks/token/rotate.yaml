@@ -51,6 +51,14 @@
   when: k3s_token_needs_rotation
   register: k3s_token_before
 
+- name: Refuse another token while a change is unfinished
+  fail:
+    code: unfinished
+    msg: an interrupted run has already given the cluster a new token, which is not the given one. Nothing was changed
+    remedies:
+      - { text: 'Finish that change, and then repeat this command', command: token, options: { save_token: FILE } }
+  when: k3s_token_rotation_in_progress && k3s_token_wanted !== null && ![k3s_token_old, String(k3s_token_wanted)].includes(k3s_token_current)
+
 # The old token is passed in the environment. k3s accepts a chosen new token only as an argument, so it is briefly visible in ps.
 - name: Change the token
   vars: { tsplay_topic: notable, tsplay_changes: [change the token of the cluster] }

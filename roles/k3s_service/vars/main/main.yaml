@@ -50,6 +50,7 @@ k3s_wanted:
   sharesEndpoint: <%= kube_is_server && !k3s_keeps_files && kube_endpoint_server === null %>
   etcd: <%= k3s_has_etcd %>
   withoutNetwork: <%= k3s_awaits_network %>
+  flannelExternalIp: <%= !k3s_keeps_files && toBool(k3s_server_settings['flannel-external-ip'] ?? false) %>
   saves: <%= k3s_upgrade_snapshot %>
 k3s_next_settings: >-
   <%= k3sNextSettings({ k3s_wanted_config: vars.k3s_config, k3s_registration, k3s_args, k3s_environment_given: k3s_environment, kube_own_facts }) %>

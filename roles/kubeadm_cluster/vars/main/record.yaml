@@ -45,7 +45,7 @@ kubeadm_authorities:
   service_public_key: sa.pub
   advice: With kubeadm, only a new cluster can get other CAs
 kubeadm_ports: <%= kubeadmPorts({ kube_is_server, kubeadm_has_etcd, kubeadm_listen_port, kubeadm_pod_network }) %>
-kubeadm_networks: <%= kubeadmNetworks({ kubeadm_cluster_document }) %>
+kubeadm_networks: <%= kubeadmNetworks({ kubeadm_cluster_document, kubeadm_pod_network }) %>
 kubeadm_kubelet:
   args: <%= kubeadmKubeletFlags({ kubeadm_kubelet_args, kubeadm_kubelet_config }) %>
   node_ip: <%= cluster_node_ip %>

@@ -10,6 +10,13 @@ export type Subject = (typeof subjects)[number]
 export const settingOf = (subject: Subject): string =>
   subject === 'overlay' ? 'firewall_close_overlay' : `firewall_${subject}_from`
 
+/** The table that the kernel of a host has loaded. */
+export interface TableState {
+  readonly subjects: readonly Subject[]
+  /** Whether it restricts the API, although no run has confirmed that. */
+  readonly is_on_trial: boolean
+}
+
 /** A port of a Service. */
 export interface ServicePort {
   readonly port: number
@@ -30,7 +37,7 @@ export interface Restrictions {
 }
 
 /** The table has the name of its first use, under which existing hosts have it. */
-export const noTable = 'table inet tsplay-web\ndelete table inet tsplay-web\n'
+const noTable = 'table inet tsplay-web\ndelete table inet tsplay-web\n'
 
 const webPorts = [80, 443]
 

@@ -140,7 +140,7 @@ export function systemProblems(
     ...(['systemd', 'openrc'].includes(init)
       ? []
       : [`system: the init is ${init}, but ${distribution} needs systemd or OpenRC`]),
-    ...(['amd64', 'arm64', 'arm', 's390x'].includes(arch)
+    ...(['amd64', 'arm64', 'arm', ...(distribution === 'k3s' ? [] : ['s390x'])].includes(arch)
       ? []
       : [`system: ${distribution} has no binaries for ${facts.machine}`]),
     // node_prep enables memory accounting on a Raspberry Pi.

@@ -46,6 +46,8 @@ export interface Wanted {
   readonly sharesEndpoint?: boolean
   readonly etcd: boolean
   readonly withoutNetwork: boolean
+  /** `flannel-external-ip` of the servers */
+  readonly flannelExternalIp?: boolean
   /** Whether an upgrade copies a SQLite database first. */
   readonly saves: boolean
 }
@@ -54,6 +56,8 @@ export interface Due {
   readonly change: Change
   /** What the service needs. With `start`, it restarts only if it has not loaded its files. */
   readonly start: 'start' | 'restart' | null
+  /** The nodes whose external addresses flannel must forget. */
+  readonly formerAddresses?: 'all' | 'own'
 }
 
 /** Labels and taints are changed through the API. */
@@ -98,6 +102,12 @@ function rebootAdvice(settings: readonly Setting[]): string | undefined {
   const names = settings.map(({ name }) => name).filter((name) => networkSettings.test(name))
   if (names.length === 0) return undefined
   return `a change of ${names.join(', ')} needs a reboot of all nodes: run ${commandText('reboot')} afterwards`
+}
+
+function formerAddresses(settings: readonly Setting[], wanted: Wanted): Pick<Due, 'formerAddresses'> {
+  const before = (key: string) => settings.find(({ name }) => name === key)?.before
+  if (before('flannel-external-ip') === 'true') return { formerAddresses: 'all' }
+  return wanted.flannelExternalIp && before('node-external-ip') ? { formerAddresses: 'own' } : {}
 }
 
 function managerAdvice(settings: readonly Setting[]): string[] {
@@ -177,12 +187,13 @@ export function dueOf(found: Found, wanted: Wanted): Due {
     ...(actual.role === 'server' &&
       settings.some((each) => precedesJoins(each, wanted)) && { precedesJoins: true }),
   }
+  const former = formerAddresses(settings, wanted)
   if (!restarts || !(isActive || actual.service === 'activating'))
-    return { start: 'start', change: { ...described, action: 'start' } }
+    return { ...former, start: 'start', change: { ...described, action: 'start' } }
   const outage =
     runtime === 'pods' ? ({ stops: 'pods', drain: true } as const) : ({ stops: 'service' } as const)
   const note = restartNote(found, wanted, settings.length > 0, upgrades)
-  return { start: 'restart', change: { ...described, ...outage, action: 'restart', note } }
+  return { ...former, start: 'restart', change: { ...described, ...outage, action: 'restart', note } }
 }
 
 function restartNote(

@@ -22,6 +22,15 @@ const noAnswer: KnownFailure = {
 /** k3s logs this each second at the level info, and waits forever. */
 const missingCri = 'unknown service runtime[.]v1'
 
+/** Newer releases fail the TLS check before they compare the hash. */
+const otherCa = 'token CA hash does not match|CA cert validation failed.*unknown authority'
+
+/** The servers reject the certificate of a kubelet without a Node, and k3s then fails to repeat its request with the token. */
+const rejectedCertificate = 'ContentLength=[0-9]+ with Body length 0'
+
+/** The start of the lines that a node logs for each failed attempt to reach its cluster. */
+const failedAttempt = '(Failed to validate connection to cluster|server is not ready:).*'
+
 /** Checked in order; the first match is reported. */
 const knownFailures = (): readonly KnownFailure[] => [
   damagedDatastore,
@@ -47,9 +56,13 @@ const knownFailures = (): readonly KnownFailure[] => [
     explanation: `server/token in the data directory of k3s is empty or damaged: write the token into it. ${tokenCopies}`,
   },
   {
-    pattern: 'token CA hash does not match',
+    pattern: otherCa,
     explanation:
-      'the token belongs to another cluster: check the token, and which cluster responds at the address in the message',
+      'the token belongs to another cluster, or to former CAs: check the token, and which cluster responds at the address in the message. With your own CAs, each certificate in server-ca.crt needs the key usage keyCertSign',
+  },
+  {
+    pattern: rejectedCertificate,
+    explanation: `the cluster has no node for the certificate of this kubelet: ${commandText('apply')} lets it register again`,
   },
   {
     pattern:
@@ -148,7 +161,10 @@ export const logPatterns = {
   /** The errors with which k3s exits. */
   fatal: 'level=fatal|"level":"fatal"|Shutdown request received',
   /** Permanent errors that k3s would retry forever. */
-  final: `(Failed to validate connection to cluster|server is not ready:).*(Node password rejected|CA hash does not match|not authorized|Unauthorized|invalid token)|${missingCri}`,
+  final: `${failedAttempt}(Node password rejected|${otherCa})|${missingCri}`,
+  /** A refusal of the token. It is permanent too, unless the token is so new that a server does not know it yet. */
+  refusal: `${failedAttempt}(not authorized|Unauthorized|invalid token)`,
+  rejectedCertificate,
   /** Permanent errors that make k3s exit at every start. */
   lasting: patternFor(undefined),
   /** Transient errors that make k3s exit until another server is ready. */

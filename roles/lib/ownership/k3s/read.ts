@@ -10,6 +10,7 @@ import { maskEnvironment, maskOf, maskSecrets } from './secrets.js'
 import { type EnvironmentPart, mergeEnvironment, readOpenRc, readUnit, type Service } from './service.js'
 import { type Effective, listOf, mergeSources } from './settings.js'
 import { parseToken, type Token } from './token.js'
+import { unfinishedOperations } from './unfinished.js'
 
 /** The k3s installation on a host. Secrets are masked. */
 export interface Installation extends Installed, Effective {
@@ -156,6 +157,7 @@ export function installationOf(host: HostFiles): Installation {
   const isDataDir = (dir: string) =>
     dir === dataDir || [dir, dataDir].every((each) => values('default').includes(each))
   const ca = files.get(`${dataDir}/server/tls/server-ca.crt`) || files.get(`${dataDir}/agent/server-ca.crt`)
+  const unfinished = unfinishedOperations(values('exists'), { data: dataDir, config: configDir })
   const tokenFile = `${dataDir}/server/token`
   const keepsName = service?.name === (service?.role === 'server' ? 'k3s' : 'k3s-agent')
   const problems = [
@@ -181,6 +183,7 @@ export function installationOf(host: HostFiles): Installation {
       (service?.ours ?? true) && files.get(defaultConfigFile)?.startsWith('# Written by tsplay') === true,
     prepared: values('exists').some((path) => /\/\.tsplay-(host|reset)$/.test(path)),
     ...(values('exists').includes(`${configDir}/.tsplay-restore`) && { restoring: true }),
+    ...(unfinished.length > 0 && { unfinished }),
     ...(service?.role === 'server' &&
       values('empty').includes(tokenFile) && {
         empty_token: { file: tokenFile, fatal: !settings.token && !settings['token-file'] },

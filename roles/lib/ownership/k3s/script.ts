@@ -1,5 +1,6 @@
 import { printFile } from '../../cluster/host-files.js'
 import { formerCasFile } from '../../cluster/identity.js'
+import { markNames } from './unfinished.js'
 
 export const configDir = '/etc/rancher/k3s'
 export const defaultConfigFile = `${configDir}/config.yaml`
@@ -67,7 +68,7 @@ print_data() {
   printf 'data %s\\n' "$1"
   # shellcheck disable=SC3013 # dash, bash and busybox ash have it
   [ ! "$1" -ef ${defaultDataDir} ] || printf 'default %s\\n' "$1"
-  for part in server/db/etcd/member server/db/state.db server/cred/encryption-config.json; do
+  for part in server/db/etcd/member server/db/state.db server/cred/encryption-config.json ${markNames('data')}; do
     [ ! -e "$1/$part" ] || printf 'exists %s\\n' "$1/$part"
   done
   [ ! -r "$1/server/token" ] || grep -q '[^[:space:]]' "$1/server/token" || printf 'empty %s\\n' "$1/server/token"
@@ -89,6 +90,7 @@ for part in registries.yaml ${formerCasFile}; do print_file "${configDir}/$part"
 for part in ${configDir}/files/* ${configDir}/.tsplay-host ${configDir}/.tsplay-restore ${configDir}/tsplay-backup /etc/rancher/.tsplay-reset; do
   [ ! -e "$part" ] || printf 'exists %s\\n' "$part"
 done
+for part in ${markNames('config')}; do [ ! -e "${configDir}/$part" ] || echo "exists ${configDir}/$part"; done
 [ ! -d ${configDir} ] || [ -w ${configDir} ] || [ "$(id -u)" = 0 ] || echo 'unreadable ${configDir}'
 
 [ -x "$k3s" ] || k3s=$(command -v k3s)

@@ -4,10 +4,11 @@ import { damagedDatastores, needsRestore } from './datastore.js'
 import { cordons, releases, skippedNodes } from './drift.js'
 import { certificates, clock, disks, runtimes } from './host.js'
 import { conditions, unlistedNodes, unreachableHosts } from './machines.js'
-import { blockedPorts, podNetwork } from './network.js'
+import { blockedPorts, deadServers, podAddresses, podNetwork } from './network.js'
 import { lostServers, quorum, unfinishedRestore } from './recovery.js'
 import { emptyTokens, stalledCaches } from './server.js'
 import { type Case, causes, type Diagnosis, namesOf } from './types.js'
+import { unfinishedOperations } from './unfinished.js'
 
 /** The causes that stop a node, or make it crash. */
 const hostCauses: readonly Diagnosis['cause'][] = [
@@ -74,9 +75,11 @@ export function diagnose(state: Case): Diagnosis[] {
     ...faults,
     ...(explainsOutage ? [] : silentApi(state)),
     ...unreachableHosts(state),
-    ...(restore.length > 0 ? [] : [...unlistedNodes(state), ...misplaced]),
+    ...(restore.length > 0 ? [] : [...unfinishedOperations(state), ...unlistedNodes(state), ...misplaced]),
     ...stalledCaches(state),
     ...skippedNodes(state),
+    ...(moved.length > 0 ? [] : deadServers(state)),
+    ...podAddresses(state),
     ...podNetwork(state),
     ...cordons(state),
     ...releases(state),

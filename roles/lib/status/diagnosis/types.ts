@@ -1,6 +1,9 @@
 import { joinWords } from 'tsplay/kit'
 import type { Distribution } from '../../cluster/datastore/etcd-gateway.js'
+import type { UnfinishedOperation } from '../../cluster/types.js'
+import type { TableState } from '../../host/firewall/restrictions.js'
 import type { Assessment } from '../../state/assessment.js'
+import type { StrayPod } from '../network/stray-pods.js'
 import type { HostProbe } from '../probe.js'
 
 /** The causes, in the order in which to repair them. */
@@ -29,6 +32,7 @@ export const causes = [
     'stopped',
     'api',
     'cache',
+    'unfinished',
   ],
   ...[
     'unlisted',
@@ -41,7 +45,7 @@ export const causes = [
     'new',
     'skipped',
   ],
-  ...['pod-network', 'cordoned', 'release'],
+  ...['server-address', 'pod-address', 'pod-network', 'cordoned', 'release'],
 ] as const
 
 type Options = Readonly<Record<string, string | boolean>>
@@ -95,6 +99,11 @@ export interface Patient {
   readonly blocked?:
     | readonly { readonly host: string; readonly address: string; readonly port: string }[]
     | undefined
+  readonly unfinished?: readonly UnfinishedOperation[] | undefined
+  /** tsplay's own table on the host. */
+  readonly table?: TableState | undefined
+  /** The server in its settings, if nothing answers there, and no server of the inventory has that address. */
+  readonly deadServer?: { readonly address: string; readonly isEndpoint: boolean } | undefined
   /** Its Node; null if it has none, or no server answers. */
   readonly node: {
     readonly internal: readonly string[]
@@ -119,6 +128,8 @@ export interface Case {
   /** The server that listed the nodes, or null. */
   readonly answered: string | null
   readonly cluster: string
+  /** The pods whose addresses are outside the subnets of their nodes. */
+  readonly strayPods?: readonly StrayPod[]
   readonly assessment?: Assessment | undefined
   /** The newest backup of this cluster on the controller. */
   readonly backup?: string | null

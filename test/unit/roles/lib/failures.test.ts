@@ -102,7 +102,7 @@ it('distinguishes permanent k3s exits from those caused by load or by another se
 })
 
 it('treats a rejected agent as a permanent failure, and startup errors as transient', () => {
-  const final = new RegExp(logPatterns.final)
+  const final = new RegExp(`${logPatterns.final}|${logPatterns.refusal}`)
   const messagePrefix = 'Failed to validate connection to cluster at https://a:6443: '
   expect(
     line('error', `${messagePrefix}token CA hash does not match the Cluster CA certificate hash`),
@@ -115,6 +115,24 @@ it('treats a rejected agent as a permanent failure, and startup errors as transi
   ).toMatch(final)
   expect(line('error', `${messagePrefix}connect: connection refused`)).not.toMatch(final)
   expect('E1218 03:40:47.1 1 reflector.go:1] Failed to watch *v1.Node: Unauthorized').not.toMatch(final)
+})
+
+it('knows the message of newer releases for the token of another cluster', () => {
+  const failed = (reason: string) =>
+    line(
+      'error',
+      `Failed to validate connection to cluster at https://a:6443: CA cert validation failed: Get "https://127.0.0.1:6444/cacerts": ${reason}`,
+    )
+  const foreign = failed('tls: failed to verify certificate: x509: certificate signed by unknown authority')
+  expect(foreign).toMatch(new RegExp(logPatterns.final))
+  expect(explainFailure([foreign]).cause).toMatch(/belongs to another cluster/)
+  expect(failed('connection reset by peer')).not.toMatch(new RegExp(logPatterns.final))
+})
+
+it('explains the rejected certificate of a kubelet without a Node', () => {
+  const message =
+    'Waiting to retrieve agent configuration; server is not ready: Post "https://127.0.0.1:6444/v1-k3s/serving-kubelet.crt": http: ContentLength=187 with Body length 0'
+  expect(explainFailure([line('info', message)]).cause).toMatch(/no node for the certificate/)
 })
 
 it('reports the cause of a server shutdown, not the errors that follow from it', () => {

@@ -5,8 +5,11 @@ import { readFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
+import { k3sCaChangesModule } from '../../../../roles/k3s_certificates/library/k3s_ca_changes.js'
+import { k3sBeginsCheckingChain } from '../../../../roles/k3s_upgrade/functions/authority.js'
 import { kubeCaFilesModule } from '../../../../roles/kube_cluster/library/kube_ca_files.js'
 import type { HostFile, Layout } from '../../../../roles/lib/pki/authorities.js'
+import { checkCaHash, formatToken, parseToken } from '../../../lab/k3s/src/core/tokens.js'
 import { issue, type Pair } from '../../../lab/k3s/src/pki/issue.js'
 
 const tempDir = mkdtempSync(join(tmpdir(), 'tsplay-cas-'))
@@ -54,13 +57,56 @@ async function read(changed: Files, { chains = true, present = '', folder = '' }
 
 it('installs only the CAs and their keys, dropping other content of the files', async () => {
   const { files, warnings } = await read({
-    'ca.crt': `text\n${api.cert}${root.key}${intermediate.cert}`,
+    'ca.crt': `text\n${api.cert}${root.key}${intermediate.cert}${root.cert}`,
     'ca.key': api.key + root.key,
   })
   expect(Object.keys(files)).toEqual(['/pki/ca.crt', '/pki/ca.key', '/pki/etcd/ca.crt', '/pki/etcd/ca.key'])
-  expect(files['/pki/ca.crt']).toBe(api.cert + intermediate.cert)
+  expect(files['/pki/ca.crt']).toBe(api.cert + intermediate.cert + root.cert)
   expect(files['/pki/ca.key']).toBe(createPrivateKey(api.key).export({ type: 'sec1', format: 'pem' }))
   expect(warnings).toEqual([])
+})
+
+/** A root as a plain `openssl req -x509` makes it: a CA without any key usage. */
+function plainRoot(): Pair {
+  const words = 'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=plain -keyout -'
+  const [key, cert] = execFileSync('openssl', words.split(' '), { encoding: 'utf8', stdio: 'pipe' }).split(
+    /(?=-----BEGIN CERT)/,
+  )
+  return { key: key!, cert: cert! }
+}
+
+it('reports a chain of the API that current versions of k3s ignore', async () => {
+  const plain = plainRoot()
+  const below = ca('api', plain)
+  const files = { ...pair('root-ca', plain), ...pair('ca', below), ...pair('etcd/ca', ca('etcd', plain)) }
+  const chain = below.cert + plain.cert
+  expect((await read(files)).warnings).toEqual([])
+  expect(String((await read({ ...files, 'ca.crt': chain })).warnings)).toMatch(
+    /'CN=plain' without the key usage keyCertSign/,
+  )
+  expect(String((await read({ 'ca.crt': api.cert + intermediate.cert })).warnings)).toMatch(
+    /does not end with its root/,
+  )
+
+  const given = (next: string) => ({ files: [{ name: 'server-ca.crt', next, present: root.cert }] })
+  const unusable = async (next: string) =>
+    (await k3sCaChangesModule.run(given(next), {} as never)).fields!.unusable
+  expect(await unusable(chain)).toMatch(/keyCertSign/)
+  expect(await unusable(etcd.cert + root.cert)).toBeNull()
+
+  // The stand-in has the rule of k3s.
+  const token = parseToken(formatToken(chain, 'node', 'x'))
+  expect(() => checkCaHash(token, chain, 'v1.34.11+k3s1')).not.toThrow()
+  expect(() => checkCaHash(token, chain, 'v1.34.12+k3s1')).toThrow('unknown authority')
+})
+
+it.each([
+  ['v1.34.11+k3s1', 'v1.34.12+k3s1', true],
+  ['v1.36.4+k3s1', 'v1.37.0+k3s1', false],
+  ['v1.36.5+k3s1', 'v1.37.4+k3s1', false],
+  ['v1.37.0+k3s1', 'v1.38.0+k3s1', true],
+])('an upgrade from %s to %s begins to check that chain: %s', (from, to, expected) => {
+  expect(k3sBeginsCheckingChain(from, to)).toBe(expected)
 })
 
 it('accepts a tls subdirectory, CRLF, a BOM and UTF-16', async () => {

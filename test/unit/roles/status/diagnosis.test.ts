@@ -8,6 +8,7 @@ import {
   type Patient,
   type Step,
 } from '../../../../roles/lib/status/diagnosis/types.js'
+import { strayPods } from '../../../../roles/lib/status/network/stray-pods.js'
 import type { HostProbe } from '../../../../roles/lib/status/probe.js'
 
 type Fault = Partial<Omit<Patient, 'probe' | 'node'>> & {
@@ -341,4 +342,36 @@ it.each([
   const [first] = diagnosed({}, { ...apiDown, members: [], hosts: [], assessment, snapshot })
   expect(first!.steps.map(({ text }) => text)).toEqual(texts.map((text) => expect.stringMatching(text)))
   expect(first!.steps.at(-1)!.run!.options).toMatchObject(options)
+})
+
+describe('addresses', () => {
+  const pod = (name: string, podIP: string, spec = {}, phase = 'Running') => ({
+    ...{ kind: 'Pod', metadata: { name, namespace: 'shop' } },
+    ...{ spec: { nodeName: 'a1', ...spec }, status: { phase, podIP } },
+  })
+
+  it('names only the running pods outside the subnets of their nodes', () => {
+    const pods = strayPods([
+      { kind: 'Node', metadata: { name: 'a1' }, spec: { podCIDRs: ['10.42.5.0/24', 'fd00:5::/64'] } },
+      ...[pod('db', '10.42.1.16'), pod('web', '10.42.5.2'), pod('six', 'fd00:5::2')],
+      ...[pod('host', '10.0.0.9', { hostNetwork: true }), pod('job', '10.42.1.3', {}, 'Succeeded')],
+      pod('orphan', '10.42.1.4', { nodeName: 'gone' }),
+    ])
+    const [found] = diagnosed({}, { strayPods: pods })
+    expect([found!.cause, found!.hosts]).toEqual(['pod-address', ['a1']])
+    expect(commands(found!.steps)).toEqual(['k3s kubectl -n shop delete pod db'])
+  })
+
+  it("repairs tsplay's own table before it blames another firewall", () => {
+    const blocked = [{ host: 's1', address: '10.0.0.1', port: '6443' }]
+    const [found] = diagnosed({ a1: { blocked }, s1: { table: { subjects: ['api'], is_on_trial: false } } })
+    expect(found!.evidence.at(-1)).toContain('tsplay-web')
+    expect(found!.steps[0]!.command).toBe('tsplay cluster.yaml')
+  })
+
+  it('blames a dead address of a server only while the API answers elsewhere', () => {
+    const faults = { a1: { deadServer: { address: '10.0.0.7', isEndpoint: false } } }
+    expect(causes(faults)).toEqual(['server-address'])
+    expect(causes(faults, apiDown)).not.toContain('server-address')
+  })
 })

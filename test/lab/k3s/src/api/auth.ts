@@ -1,10 +1,11 @@
 import { timingSafeEqual } from 'node:crypto'
 import type { IncomingMessage } from 'node:http'
 import type { TLSSocket } from 'node:tls'
+import { activeFault } from '../core/faults.js'
 import { decodeFields } from '../core/tokens.js'
 import type { ServerContext } from './context.js'
 import { getObject } from './objects.js'
-import { secrets } from './resources.js'
+import { type KubeObject, secrets } from './resources.js'
 import { notAuthorized } from './status.js'
 
 /** An authenticated user, with a name and groups as in Kubernetes. */
@@ -59,12 +60,24 @@ function authenticateBasic(context: ServerContext, text: string): User {
   throw notAuthorized
 }
 
+/** The first write of each Secret that this process has seen. */
+const firstWrites = new Map<string, { uid: unknown; time: number }>()
+
+/** Whether the cache of Secrets has a token. A fault delays it, loses its first write, or stalls the cache. */
+function isCached({ metadata: { name, uid } }: KubeObject): boolean {
+  const fault = activeFault('token-cache')
+  if (fault === undefined) return true
+  const first = firstWrites.getOrInsert(name, { uid, time: Date.now() })
+  if (fault.mode === 'slow') return Date.now() - first.time >= (fault.ms ?? 5000)
+  return fault.mode === 'fail' && first.uid !== uid
+}
+
 /** Authenticates a bootstrap token against the Secret `bootstrap-token-<id>` in kube-system, as in kubeadm. */
-async function authenticateBearer(context: ServerContext, text: string): Promise<User> {
+export async function authenticateBearer(context: ServerContext, text: string): Promise<User> {
   const [id = '', secret = ''] = text.split('.')
   const kv = await context.store.read()
   const object = getObject(kv, secrets, 'kube-system', `bootstrap-token-${id}`)
-  if (object === undefined) throw notAuthorized
+  if (object === undefined || !isCached(object)) throw notAuthorized
   const data = decodeFields(object.data)
   if (data['usage-bootstrap-authentication'] !== 'true') throw notAuthorized
   const expires = data.expiration === undefined ? Number.POSITIVE_INFINITY : Date.parse(data.expiration)

@@ -8,7 +8,7 @@ import { log, reason } from '../core/log.js'
 import { presentedChain } from '../core/presented.js'
 import { version, versionNumbers } from '../core/version.js'
 import { mustReadPair } from '../pki/serverPki.js'
-import { authenticate, type User } from './auth.js'
+import { authenticate, authenticateBearer, type User } from './auth.js'
 import type { ServerContext } from './context.js'
 import { requireOtherApi } from './etcdOnly.js'
 import { ApiError } from './objects.js'
@@ -110,7 +110,17 @@ async function route(context: ServerContext, incoming: IncomingMessage): Promise
   if (!mayUseApi(user)) throw forbidden(`User "${user.name}" cannot ${incoming.method} path "${pathname}"`)
   if (pathname === '/metrics')
     return { status: 200, body: `process_start_time_seconds ${performance.timeOrigin / 1000}\n` }
+  if (pathname === '/apis/authentication.k8s.io/v1/tokenreviews') return reviewToken(context, body)
   return rest(context.store, incoming.method ?? 'GET', url, body)
+}
+
+async function reviewToken(context: ServerContext, review: unknown): Promise<Result> {
+  const { token } = (review as { spec: { token: string } }).spec
+  const status = await authenticateBearer(context, token).then(
+    ({ name }) => ({ authenticated: true, user: { username: name } }),
+    () => ({ user: {}, error: 'invalid bearer token' }),
+  )
+  return { status: 201, body: { ...(review as object), status } }
 }
 
 function mayUseApi(user: User): boolean {

@@ -17,6 +17,8 @@ export type FaultPoint =
   | 'snapshot-save'
   | 'cert-rotate'
   | 'token-rotate'
+  | 'token-cache'
+  | 'containerd'
   | 'secrets-encrypt'
 
 /** The timings of the stand-in, in milliseconds. */

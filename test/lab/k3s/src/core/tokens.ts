@@ -1,4 +1,5 @@
 import { createHash, X509Certificate } from 'node:crypto'
+import { compareVersions, version, versionNumbers } from './version.js'
 
 /** A parsed join token. `caHash` is empty for the short form. */
 export interface Token {
@@ -75,9 +76,29 @@ export function formatToken(caPem: string, username: string, password: string): 
   return `K10${hashCa(caPem)}::${username}:${password}`
 }
 
+/** These releases trust only the certificates with the hash of the token, and of a chain only those with keyCertSign. */
+const strictSince = ['v1.34.12+k3s1', 'v1.35.9+k3s1', 'v1.36.5+k3s1', 'v1.37.1+k3s1']
+
+const hasChange = (release: string, since: readonly string[]): boolean =>
+  compareVersions(
+    release,
+    since.find((each) => versionNumbers(each)[1] === versionNumbers(release)[1]) ?? since.at(-1)!,
+  ) >= 0
+
+/** With a key usage, Node.js takes a certificate for a CA only if that has keyCertSign. */
+const hasCertSign = ({ ca, raw }: X509Certificate): boolean =>
+  ca && raw.includes(Buffer.from('0603551d0f', 'hex'))
+
 /** @throws Error if the CA hash in the token does not match the server's CA */
-export function checkCaHash(token: Token, caPem: string): void {
+export function checkCaHash(token: Token, caPem: string, release = version): void {
   const actual = hashCa(caPem)
+  const certificates = certificatesOf(caPem)
+  const isIgnored =
+    certificates.length > 1 && !rootOf(certificates.slice(0, 1), certificates.slice(1).filter(hasCertSign))
+  if (hasChange(release, strictSince) && (isIgnored || (token.caHash !== '' && token.caHash !== actual)))
+    throw new Error(
+      'CA cert validation failed: tls: failed to verify certificate: x509: certificate signed by unknown authority',
+    )
   if (token.caHash !== '' && token.caHash !== actual)
     throw new Error(
       `token CA hash does not match the Cluster CA certificate hash: ${token.caHash} != ${actual}`,

@@ -119,8 +119,13 @@ function withRemovals(wanted: unknown, last: unknown): unknown {
   }
 }
 
-/** Implements `kubectl create -f` and `kubectl create namespace NAME`. */
+/** Implements `kubectl create -f`, also with `--raw`, and `kubectl create namespace NAME`. */
 export async function create(connection: Connection, args: Args, streams: Streams): Promise<void> {
+  const path = flag(args, 'raw')
+  if (path !== undefined)
+    return void streams.stdout.write(
+      JSON.stringify(await connection.call('POST', path, JSON.parse(streams.readStdin()))),
+    )
   const [kind, name] = args.words
   const isNamespace = kind === 'namespace' || kind === 'ns'
   const objects =

@@ -79,7 +79,10 @@ export function withNodeIdentity(
         const isRefused = error instanceof HttpError && [401, 403].includes(error.status)
         // k3s reads the files again for each attempt.
         if (isRefused && !(parsed.bootstrap && read().every(Boolean))) return client.call<T>(...request)
-        throw error
+        if (!isRefused || error.status !== 401) throw error
+        throw new Error(
+          `Post "${base}/v1-k3s/serving-kubelet.crt": http: ContentLength=187 with Body length 0`,
+        )
       }),
   }
 }

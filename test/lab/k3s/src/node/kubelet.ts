@@ -2,7 +2,7 @@ import https from 'node:https'
 import type { RegistrationReply } from '../api/register.js'
 import type { Config } from '../config/config.js'
 import { createClient } from '../core/client.js'
-import { knobs } from '../core/faults.js'
+import { applyFault, knobs } from '../core/faults.js'
 import { nodePorts, openLocalPorts } from '../core/localPorts.js'
 import { shutDown } from '../core/log.js'
 import { logNodeStart } from '../core/startLog.js'
@@ -51,6 +51,7 @@ export async function startKubelet(options: KubeletOptions): Promise<() => void>
   kubeletDriver(options.config)
   const registration = await registerUntilDone(options)
   writeCertificates(options, registration)
+  await applyFault('containerd', options.name)
   writeRuntimeFiles(options.config, options.agentDir)
   const startupError = cgroupV1Error(options.config)
   if (startupError !== undefined) shutDown(`kubelet exited: ${startupError}`)
