@@ -7,7 +7,12 @@ export interface Results {
   readonly skipped: readonly string[]
   readonly failures: readonly Failure[]
   readonly durations: readonly Duration[]
+  /** The files that are left to a run with more tools. Their tests are not counted. */
+  readonly postponed: readonly string[]
 }
+
+/** What becomes of a file with skipped tests. */
+export type SkipRule = 'count' | 'fail' | 'postpone'
 
 interface Duration {
   readonly path: string
@@ -22,7 +27,6 @@ interface Failure {
 
 /** The subset of vitest's JSON report that is used here. */
 interface JsonReport {
-  readonly numPassedTests: number
   readonly testResults: readonly {
     readonly name: string
     readonly status: string
@@ -37,18 +41,23 @@ interface JsonReport {
   }[]
 }
 
+type FileResult = JsonReport['testResults'][number]
+
 /** Parses a vitest JSON report. A non-zero exit `status` without any failed test counts as one failure. */
-export function readResults(report: string, status: number, forbidsSkips: boolean): Results {
+export function readResults(report: string, status: number, rule: SkipRule): Results {
   const exitFailure = { name: 'vitest', message: `ended with exit code ${status}` }
   try {
     const json = JSON.parse(readFileSync(report, 'utf8')) as JsonReport
-    const skips = forbidsSkips ? json.testResults.flatMap(forbiddenSkips) : []
+    const skips = rule === 'fail' ? json.testResults.flatMap(forbiddenSkips) : []
+    const isPostponed = (file: FileResult) =>
+      rule === 'postpone' && file.status !== 'failed' && skippedIn(file).length > 0
+    const counted = json.testResults.filter((file) => !isPostponed(file))
     const failures = json.testResults.flatMap(failuresOf)
     return {
-      passed: json.numPassedTests,
-      skipped: json.testResults
-        .flatMap(skippedIn)
-        .filter((name) => !skips.some((skip) => skip.name === name)),
+      passed: counted.flatMap((file) => file.assertionResults).filter((test) => test.status === 'passed')
+        .length,
+      postponed: json.testResults.filter(isPostponed).map(({ name }) => relative('.', name)),
+      skipped: counted.flatMap(skippedIn).filter((name) => !skips.some((skip) => skip.name === name)),
       failures: [...(status !== 0 && failures.length === 0 ? [exitFailure] : failures), ...skips],
       durations: json.testResults.map(({ name, startTime, endTime }) => ({
         path: relative('.', name),
@@ -56,11 +65,11 @@ export function readResults(report: string, status: number, forbidsSkips: boolea
       })),
     }
   } catch {
-    return { passed: 0, skipped: [], failures: [exitFailure], durations: [] }
+    return { passed: 0, skipped: [], failures: [exitFailure], durations: [], postponed: [] }
   }
 }
 
-function failuresOf(file: JsonReport['testResults'][number]): Failure[] {
+function failuresOf(file: FileResult): Failure[] {
   const path = relative('.', file.name)
   const failed = file.assertionResults.filter((test) => test.status === 'failed')
   if (file.status === 'failed' && failed.length === 0) return [{ name: path, message: file.message }]
@@ -70,7 +79,7 @@ function failuresOf(file: JsonReport['testResults'][number]): Failure[] {
   }))
 }
 
-const skippedIn = (file: JsonReport['testResults'][number]): string[] =>
+const skippedIn = (file: FileResult): string[] =>
   file.assertionResults
     .filter(({ status }) => !['passed', 'failed'].includes(status))
     .map((test) => `${relative('.', file.name)} > ${test.fullName}`)
@@ -81,7 +90,7 @@ const allowedSkips = [
   'test/processes/modules/system/swap.test.ts',
 ]
 
-function forbiddenSkips(file: JsonReport['testResults'][number]): Failure[] {
+function forbiddenSkips(file: FileResult): Failure[] {
   const path = relative('.', file.name)
   // After a failure, the rest of a file may be skipped.
   if (file.status === 'failed' || allowedSkips.includes(path)) return []

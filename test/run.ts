@@ -1,17 +1,18 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { comparisons } from './differential/comparisons.js'
 import { labDown } from './lab/lab.js'
 import { missingRequirements } from './lab/requirements.js'
 import { realLabDir, registry } from './real/registry.js'
-import { describeFailure, describeSlowest, type Results, readResults } from './results.js'
+import { describeFailure, describeSlowest, type Results, readResults, type SkipRule } from './results.js'
 
 /**
  * `tsx test/run.ts TIER [ARGUMENT…]` runs the tests of a tier; CONTRIBUTING.md describes them. With TSPLAY_NO_SKIPS=1,
- * skipped tests fail. The last line is `N passed, N failed, N skipped`.
+ * skipped tests fail. With TSPLAY_POSTPONE=FILE, the files that skip a test are not counted, and FILE lists them for another run.
+ * The last line is `N passed, N failed, N skipped`.
  */
 
 /** One run of a project of vitest.config.ts. */
@@ -24,6 +25,8 @@ interface Stage {
 }
 
 const forbidsSkips = process.env.TSPLAY_NO_SKIPS === '1'
+const postponedList = process.env.TSPLAY_POSTPONE
+const skipRule: SkipRule = postponedList ? 'postpone' : forbidsSkips ? 'fail' : 'count'
 
 function compareStages([name = '', ...rest]: readonly string[]): Stage[] {
   const isNamed = Object.hasOwn(comparisons, name)
@@ -79,7 +82,7 @@ async function runStage(stage: Stage): Promise<Results> {
       rmSync(folder, { recursive: true, force: true })
       process.exit(130)
     }
-    return readResults(report, status ?? 1, forbidsSkips)
+    return readResults(report, status ?? 1, skipRule)
   } finally {
     rmSync(folder, { recursive: true, force: true })
   }
@@ -92,6 +95,7 @@ function withoutLab(missing: readonly string[]): Results {
     skipped: forbidsSkips ? [] : [`${test.name}: ${missing.join('; ')}`],
     failures: forbidsSkips ? [test] : [],
     durations: [],
+    postponed: [],
   }
 }
 
@@ -113,6 +117,9 @@ async function runTier(stages: readonly Stage[]): Promise<void> {
   const passed = results.reduce((total, each) => total + each.passed, 0)
   const skipped = results.flatMap((each) => each.skipped)
   const failures = results.flatMap((each) => each.failures)
+  const postponed = results.flatMap((each) => each.postponed)
+  if (postponedList) writeFileSync(postponedList, postponed.map((path) => `${path}\n`).join(''))
+  if (postponed.length > 0) console.log(`\n${postponed.length} files skip tests, and are not counted.`)
   if (skipped.length > 0) console.log(`\nSkipped:\n${skipped.map((name) => `  ${name}`).join('\n')}`)
   // Print the failures last, because logs are often read from the end.
   if (failures.length > 0) console.log(`\nFailed:\n${failures.map(describeFailure).join('\n')}`)

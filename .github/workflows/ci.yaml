@@ -24,6 +24,7 @@ jobs:
         include:
           - { name: Checks, command: npm run check && npm run lint:python, minutes: 15 }
           - { name: Tests without hosts, command: npm test, minutes: 25 }
+          - { name: Tests on a minimal system, command: TSPLAY_NO_SKIPS=0 sh scripts/bare.sh npm test, minutes: 25 }
           - { name: Lab tests, command: npm run test:lab, minutes: 75 }
           - { name: A real kubeadm cluster, command: npm run test:real -- kubeadm-daily, minutes: 35 }
     steps:

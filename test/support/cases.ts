@@ -13,12 +13,11 @@ import {
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { promisify } from 'node:util'
-import { it, TestRunner } from 'vitest'
 import { parse } from 'yaml'
 import { phraseTexts } from '../../runner/changes.js'
 import type { AnyModule, Change, Controller, ResultFields } from '../../runner/modules/kit/module.js'
 import { type LocalHost, localHost } from './local-host.js'
-import { needsTools, pathOf } from './tools.js'
+import { findShell, needsTools } from './tools.js'
 
 /**
  * A test case from test/cases/<module>/*.yaml. In strings, `$DIR` is the case's directory on the host, `$HOST` is the host
@@ -66,7 +65,7 @@ interface Shell {
   close(): void
 }
 
-const plainShell = (name: string): Shell => ({ name, argv: [name], env: process.env, close() {} })
+export const plainShell = (name: string): Shell => ({ name, argv: [name], env: process.env, close() {} })
 
 /** With busybox, scripts find only its own programs. */
 function busyboxShell(path: string): Shell {
@@ -79,10 +78,9 @@ function busyboxShell(path: string): Shell {
 /** Returns the installed ones of the shells that scripts must support. Each missing one gives a skipped test. */
 export function shells(): Shell[] {
   return ['dash', 'bash', 'busybox'].flatMap((name) => {
-    const path = pathOf(name)
-    if (path) return name === 'busybox' ? busyboxShell(path) : plainShell(name)
-    if (!TestRunner.getCurrentTest()) it.skip(`the tests under ${name}`)
-    return []
+    const path = findShell(name)
+    if (!path) return []
+    return name === 'busybox' ? busyboxShell(path) : plainShell(name)
   })
 }
 

@@ -1,18 +1,15 @@
-import { spawn, spawnSync } from 'node:child_process'
+import { spawn } from 'node:child_process'
 import { type KillTarget, killScript } from '../../runner/transport/session/kill.js'
 import { childChannel } from '../../runner/transport/session/local.js'
 import { Session, type SessionOptions } from '../../runner/transport/session/session.js'
 import type { Outcome, RunOptions, Script } from '../../runner/transport/transport.js'
+import { findShell } from './tools.js'
 
 /** The implementations of /bin/sh that hosts commonly have. */
 const candidates: readonly (readonly string[])[] = [['dash'], ['bash', '--posix'], ['busybox', 'ash']]
 
-/** The installed shells. Missing ones print a warning, so that they are not assumed to be tested. */
-export const shells = candidates.filter(([program = '', ...args]) => {
-  const found = spawnSync(program, [...args, '-c', 'exit 7']).status === 7
-  if (!found) console.warn(`skipped: ${program} is not installed`)
-  return found
-})
+/** Returns the installed shells. Each missing one gives a skipped test. */
+export const shells = () => candidates.filter(([program = '']) => findShell(program))
 
 /** Generous timeouts for busy machines. Tests of these timeouts override them. */
 const longTimeouts: Partial<SessionOptions> = { abortGraceMs: 60_000, killGraceMs: 60_000 }

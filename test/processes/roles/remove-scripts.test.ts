@@ -1,14 +1,13 @@
 import { execFileSync } from 'node:child_process'
-import { chmodSync, existsSync, readFileSync } from 'node:fs'
+import { chmodSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
 import { temporaryFolder } from '../../support/playbook.js'
+import { findShell } from '../../support/tools.js'
 
 const files = fileURLToPath(new URL('../../../roles/k3s_cluster/files/', import.meta.url))
-const shells = [['dash'], ['bash'], ['busybox', 'ash']].filter(([name]) =>
-  ['/bin/', '/usr/bin/'].some((dir) => existsSync(dir + name)),
-)
+const shells = [['dash'], ['bash'], ['busybox', 'ash']].filter(([name]) => findShell(name!))
 
 /** A fake k3s with one NAME.node file per node. It appends each `kubectl` call to `log`. */
 const k3s = `#!/bin/sh

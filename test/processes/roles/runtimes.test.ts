@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process'
 import { symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { describe, expect, it } from 'vitest'
+import { afterAll, describe, expect, it } from 'vitest'
 import { runtimeProblems } from '../../../roles/lib/k3s/runtime.js'
 import { shells } from '../../support/cases.js'
 import { play, temporaryFolder } from '../../support/playbook.js'
@@ -40,6 +40,11 @@ async function value(
   expect(ran.exitCode, ran.stderr + ran.stdout).toBe(0)
   return JSON.parse(ran.messages[0]!.replace(/^h1: /, ''))
 }
+
+const available = shells()
+afterAll(() => {
+  for (const shell of available) shell.close()
+})
 
 describe('the containerd configuration', () => {
   const settings = (text: string, more: Record<string, unknown> = {}) =>
@@ -174,10 +179,9 @@ describe('runtime-in-use.sh', () => {
       `${dir}/data`,
       `${dir}/service`,
     ]
-    for (const { name, argv, env, close } of shells()) {
+    for (const { name, argv, env } of available) {
       const [program = '', ...args] = argv
       const { status, stdout, stderr } = spawnSync(program, [...args, ...words], { encoding: 'utf8', env })
-      close()
       expect([status, stdout, stderr], name).toEqual([0, expected, ''])
     }
   })

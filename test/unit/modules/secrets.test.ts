@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { findModule } from '../../../runner/modules/registry.js'
 import { Secret } from '../../../runner/secrets/secret.js'
-import { createCaseFixture, runModule, shells } from '../../support/cases.js'
+import { createCaseFixture, plainShell, runModule } from '../../support/cases.js'
 
 const secretValue = 'hunter2-and-more'
 
@@ -11,8 +11,7 @@ test.each([
   ['command', { cmd: new Secret(`sh -c 'printf "%s" "$0" > "$HOME/x"' ${secretValue}`) }],
   ['shell', { cmd: new Secret(`printf '"${secretValue}"' > ~/x`) }],
 ])('%s writes a secret without revealing it in the result', async (name, raw) => {
-  const [shell, ...others] = shells()
-  const testBench = createCaseFixture({ name, args: raw, expect: {} }, shell!)
+  const testBench = createCaseFixture({ name, args: raw, expect: {} }, plainShell('sh'))
   try {
     const args = 'dest' in raw ? { ...raw, dest: `${testBench.dir}/x` } : raw
     const { change, fields } = await runModule(findModule(name)!, args, testBench, true)
@@ -20,6 +19,5 @@ test.each([
     expect(JSON.stringify([change?.summary, change?.differences, fields])).not.toContain(secretValue)
   } finally {
     testBench.close()
-    for (const one of [shell!, ...others]) one.close()
   }
 })

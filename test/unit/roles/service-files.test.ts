@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
 import { play, temporaryFolder } from '../../support/playbook.js'
+import { needsTools } from '../../support/tools.js'
 
 const templates = fileURLToPath(new URL('../../../roles/k3s_service/templates/', import.meta.url))
 
@@ -45,9 +46,14 @@ describe('the OpenRC service', () => {
       status: 0,
       stderr: '',
     })
+  })
+
+  it('passes shellcheck', async () => {
+    needsTools('shellcheck')
+    const text = await renderTemplate('openrc.ejs', { k3s_args: args })
     const shellcheck = ['-s', 'sh', '-e', 'SC2034,SC1008,SC2317', '-']
     const checked = spawnSync('shellcheck', shellcheck, { input: text, encoding: 'utf8' })
-    if (!checked.error) expect(checked.stdout).toBe('')
+    expect(checked.stdout).toBe('')
   })
 
   it('runs the same command as the systemd unit, with unlimited restarts', async () => {

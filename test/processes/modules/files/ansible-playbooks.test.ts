@@ -24,9 +24,11 @@ function useStrictUmask(): void {
   onTestFinished(() => void process.umask(before))
 }
 
-/** Each playbook asserts its own results, and passes with ansible-playbook 2.19. */
+/** Each playbook asserts its own results, and passes with ansible-playbook 2.19. `# Needs:` lists its programs. */
 test.each(readdirSync(playbooks).filter((name) => name.endsWith('.yaml')))('%s passes', async (name) => {
-  if (readFileSync(join(playbooks, name), 'utf8').includes('{{ url }}')) needsTools('curl')
+  needsTools(
+    ...(/^# Needs: (.*)$/m.exec(readFileSync(join(playbooks, name), 'utf8'))?.[1]?.split(', ') ?? []),
+  )
   useStrictUmask()
   const variables = `dir=${temporaryFolder()} url=http://127.0.0.1:${(web.address() as AddressInfo).port}`
   const args = ['-i', 'node,', '-c', 'local', '-e', variables, join(playbooks, name)]

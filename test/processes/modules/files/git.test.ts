@@ -7,6 +7,7 @@ import { git } from '../../../../runner/modules/files/git.js'
 import { shellNames } from '../../../lab/modules/shells.js'
 import { runModule, shellNamed, shells } from '../../../support/cases.js'
 import { localHost } from '../../../support/local-host.js'
+import { needsTools, pathOf } from '../../../support/tools.js'
 
 const root = mkdtempSync(join(tmpdir(), 'tsplay-git-'))
 const repo = join(root, "it's one")
@@ -30,7 +31,9 @@ const commit = (text: string) => {
 }
 const available = shells()
 
+needsTools('git')
 beforeAll(() => {
+  if (!pathOf('git')) return
   execFileSync('git', ['init', '-q', '-b', 'main', repo], { env })
   commit('one')
   runGit('tag', '-a', '-m', 'x', 'v1')
@@ -182,6 +185,7 @@ test('uses GIT_SSH_COMMAND from the environment', async () => {
 })
 
 test('verify_commit checks the new commit, not the one that is checked out', async () => {
+  needsTools('ssh-keygen')
   const key = join(root, 'key')
   execFileSync('ssh-keygen', ['-q', '-t', 'ed25519', '-N', '', '-f', key])
   writeFileSync(`${key}.allowed`, `a@example.org ${readFileSync(`${key}.pub`)}`)

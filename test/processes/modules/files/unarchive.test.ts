@@ -21,7 +21,7 @@ import { filesOfTar } from '../../../../runner/modules/files/archive/tar-files.j
 import { unarchive } from '../../../../runner/modules/files/unarchive.js'
 import { localController, runModule } from '../../../support/cases.js'
 import { localHost } from '../../../support/local-host.js'
-import { needsTools } from '../../../support/tools.js'
+import { needsTools, pathOf } from '../../../support/tools.js'
 
 const dir = mkdtempSync(join(tmpdir(), 'tsplay-unarchive-'))
 const dest = join(dir, 'dest')
@@ -31,7 +31,7 @@ beforeAll(async () => {
   mkdirSync(join(dir, 'tool'))
   writeFileSync(join(dir, 'tool/run'), 'one\n')
   execFileSync('tar', ['-czf', 'tool.tgz', 'tool'], { cwd: dir })
-  execFileSync('tar', ['-cJf', 'tool.tar.xz', 'tool'], { cwd: dir })
+  if (pathOf('xz')) execFileSync('tar', ['-cJf', 'tool.tar.xz', 'tool'], { cwd: dir })
   server = createServer((_request, response) => response.end(readFileSync(join(dir, 'tool.tgz'))))
   await once(server.listen(0, '127.0.0.1'), 'listening')
 })
@@ -56,7 +56,7 @@ test.each([
   ],
   ['a format that only the host can read', () => ({ src: 'tool.tar.xz' })],
 ])('unpacking %s is idempotent without creates, and leaves no temporary files', async (name, args) => {
-  if (name === 'a URL') needsTools('curl')
+  needsTools(name === 'a URL' ? 'curl' : 'xz')
   expect(await unpack(args())).not.toHaveProperty('changed')
   expect(existsSync(join(dest, 'tool/run'))).toBe(true)
   expect(await unpack(args())).toMatchObject({ changed: false })

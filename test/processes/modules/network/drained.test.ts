@@ -95,11 +95,9 @@ test.each([
 })
 
 test('fails if the host cannot resolve a name', async () => {
-  const [{ argv, env, close }] = shells() as [ReturnType<typeof shells>[0]]
-  const context = { host: localHost(argv, env), controller: {} as never }
+  const context = { host: localHost(['sh']), controller: {} as never }
   const args = { host: 'no-such-host.invalid', port: 1, state: 'drained' }
   await expect(runModule(waitFor, args, context, false)).rejects.toThrow(
     'no address of no-such-host.invalid is known',
   )
-  close()
 })

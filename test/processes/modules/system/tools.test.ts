@@ -7,6 +7,7 @@ import { readCapabilities } from '../../../../runner/modules/system/capabilities
 import { shellNames } from '../../../lab/modules/shells.js'
 import { runModule, shellNamed, shells } from '../../../support/cases.js'
 import { localHost } from '../../../support/local-host.js'
+import { needsTools } from '../../../support/tools.js'
 
 /** Stubs for tools that may be missing or would modify this machine. Each keeps its state in a file under $STATE. */
 const stubs = {
@@ -91,6 +92,7 @@ describe.each(shellNames)('under %s', (name) => {
   })
 
   test('make builds an outdated target, and reports a failure', async () => {
+    needsTools('make')
     const chdir = join(STATE, 'source')
     expect((await runNamedModule('make', { chdir }, false)).change?.requires).toEqual([`file:${chdir}`])
     mkdirSync(chdir)

@@ -11,7 +11,7 @@ import { eventually, openShell, shells } from '../../../support/shells.js'
 const hasFlock = spawnSync('sh', ['-c', 'command -v flock']).status === 0
 if (!hasFlock) console.warn('skipped: flock is not installed')
 
-describe.skipIf(!hasFlock).each(shells.map((shell) => ({ name: shell.join(' '), shell })))(
+describe.skipIf(!hasFlock).each(shells().map((shell) => ({ name: shell.join(' '), shell })))(
   'the host lock in $name',
   ({ shell }) => {
     const lock = (folder: string, run: string, waitSeconds = 0): HostLock => ({

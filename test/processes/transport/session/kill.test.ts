@@ -15,7 +15,7 @@ const isAlive = (pid: number): boolean => {
   }
 }
 
-describe.concurrent.each(shells.map((shell) => ({ name: shell.join(' '), shell })))(
+describe.concurrent.each(shells().map((shell) => ({ name: shell.join(' '), shell })))(
   'killing scripts in a persistent $name',
   ({ shell }) => {
     it.concurrent.for([

@@ -6,7 +6,7 @@ import { temporaryFolder } from '../../../support/playbook.js'
 import { eventually, exited, openShell, shells } from '../../../support/shells.js'
 
 /** Sessions of concurrent tests may also remove these files, so the tests cannot assert that they exist before the cleanup. */
-describe.each(shells.map((shell) => ({ name: shell.join(' '), shell })))(
+describe.each(shells().map((shell) => ({ name: shell.join(' '), shell })))(
   'cleanup of partial uploads in $name',
   ({ shell }) => {
     const open = (removeStaleUploads = false) => {

@@ -32,7 +32,7 @@ const same =
   (got: Buffer): boolean =>
     got.equals(wanted)
 
-describe.each(shells.map((shell) => ({ name: shell.join(' '), shell })))('$name', ({ shell }) => {
+describe.each(shells().map((shell) => ({ name: shell.join(' '), shell })))('$name', ({ shell }) => {
   const session = openShell(shell)
   afterAll(() => session.close())
 

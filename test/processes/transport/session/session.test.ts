@@ -6,7 +6,7 @@ import { Secret } from '../../../../runner/secrets/secret.js'
 import type { Session } from '../../../../runner/transport/session/session.js'
 import { eventually, exited, openShell, shells } from '../../../support/shells.js'
 
-describe.each(shells.map((shell) => ({ name: shell.join(' '), shell })))(
+describe.each(shells().map((shell) => ({ name: shell.join(' '), shell })))(
   'a persistent $name',
   ({ shell }) => {
     let session: Session

@@ -19,7 +19,7 @@ it('sends a shared function exactly once, even after a rejected script', () => {
 it('rejects two different shared functions with the same name', () =>
   expect(() => sharedFunctions(other)).toThrow('named test_greet'))
 
-it.each(shells.map((shell) => ({ shell })))(
+it.each(shells().map((shell) => ({ shell })))(
   'a script can override a shared function without affecting other scripts in $shell',
   async ({ shell }) => {
     const session = openShell(shell)

@@ -9,6 +9,7 @@ import { createTransport } from '../../../../runner/transport/index.js'
 import type { Connection, Target } from '../../../../runner/transport/transport.js'
 import { eventually, exited } from '../../../support/shells.js'
 import { type Faults, type TestServer, testServer } from '../../../support/ssh-server.js'
+import { needsTools } from '../../../support/tools.js'
 
 let server: TestServer
 let connection: Connection | undefined
@@ -110,6 +111,7 @@ describe('logging in', () => {
   })
 
   it('offers agent keys, but not one that was already offered from its file', async () => {
+    needsTools('ssh-agent', 'ssh-add')
     server = await testServer()
     const [identity = ''] = server.target.identityFiles
     const socket = join(identity, '..', 'agent')
@@ -132,6 +134,7 @@ describe('logging in', () => {
   })
 
   it('reports key files that are missing, encrypted or invalid', async () => {
+    needsTools('ssh-keygen')
     server = await testServer()
     const folder = join(server.target.identityFiles[0]!, '..')
     const encrypted = join(folder, 'encrypted')
@@ -150,6 +153,7 @@ describe('logging in', () => {
   })
 
   it('does not prompt for a passphrase with BatchMode', async () => {
+    needsTools('ssh-keygen')
     server = await testServer()
     const locked = join(server.target.identityFiles[0]!, '..', 'locked')
     expect(spawnSync('ssh-keygen', ['-q', '-t', 'ed25519', '-N', 'secret', '-f', locked]).status).toBe(0)

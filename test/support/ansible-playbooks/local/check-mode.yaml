@@ -1,4 +1,5 @@
 # `check_mode: true` in a real run: later tasks run, and no prediction counts as a coming change.
+# Needs: curl
 - hosts: all
   gather_facts: false
   tasks:

@@ -1,4 +1,5 @@
 # Differences that generated tasks have shown. The umask is 077.
+# Needs: curl
 - hosts: all
   gather_facts: false
   tasks:

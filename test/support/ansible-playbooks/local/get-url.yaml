@@ -1,4 +1,5 @@
 # `get_url` without a checksum. The server has `new`, which is one day old.
+# Needs: curl, busybox
 - hosts: all
   gather_facts: false
   tasks:

@@ -1,4 +1,5 @@
 # The branch that `git` leaves a clone on.
+# Needs: git
 - hosts: all
   gather_facts: false
   tasks:

@@ -1,4 +1,5 @@
 # New files follow the umask, which is 077 here.
+# Needs: curl
 - hosts: all
   gather_facts: false
   tasks:

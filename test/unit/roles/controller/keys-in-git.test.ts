@@ -1,6 +1,9 @@
 import { execSync } from 'node:child_process'
 import { expect, it } from 'vitest'
 import { play, temporaryFolder } from '../../../support/playbook.js'
+import { needsTools } from '../../../support/tools.js'
+
+needsTools('git')
 
 const token = 'backups/shop/2026-03-01T040000Z/token'
 const ofBackup = 'kube_ignore_keys: { path: <%= playbook_dir %>/backups/shop, layout: backups }'

@@ -6,6 +6,7 @@ import { signedFiles } from '../../../../roles/lib/kubeadm/external-ca.js'
 import { keyText } from '../../../../roles/lib/pki/pem.js'
 import { newAuthority, newKey, signCertificate, yearMs } from '../../../../roles/lib/pki/sign.js'
 import { temporaryFolder } from '../../../support/playbook.js'
+import { needsTools } from '../../../support/tools.js'
 import { joined, plan, settings } from './given.js'
 
 const now = Date.now()
@@ -26,6 +27,7 @@ it.each([
   'rsa:2048',
   ...['P-256', 'P-384', 'P-521'].map((curve) => `ec -pkeyopt ec_paramgen_curve:${curve}`),
 ])('signs certificates that openssl accepts for their names, with a CA of the type %s', async (type) => {
+  needsTools('openssl')
   const cwd = temporaryFolder()
   const openssl = (words: string, input?: string) =>
     execFileSync('openssl', words.split(' '), { cwd, input, stdio: 'pipe' }).toString()

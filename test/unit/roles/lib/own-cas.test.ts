@@ -8,6 +8,7 @@ import { afterAll, expect, it } from 'vitest'
 import { kubeCaFilesModule } from '../../../../roles/kube_cluster/library/kube_ca_files.js'
 import type { HostFile, Layout } from '../../../../roles/lib/pki/authorities.js'
 import { issue, type Pair } from '../../../lab/k3s/src/pki/issue.js'
+import { needsTools } from '../../../support/tools.js'
 
 const tempDir = mkdtempSync(join(tmpdir(), 'tsplay-cas-'))
 afterAll(() => rmSync(tempDir, { recursive: true }))
@@ -130,6 +131,7 @@ it.each<[string, Files, RegExp]>([
 })
 
 it('rejects a chain that exceeds the path length of the root', async () => {
+  needsTools('openssl')
   writeFileSync(join(tempDir, 'root.key'), root.key)
   const limited = (length: number) => {
     const words = `req -x509 -key root.key -subj /CN=root -config /dev/null -addext basicConstraints=critical,CA:true,pathlen:${length}`

@@ -8,6 +8,7 @@ import {
   parseCertificate,
   plainKey,
 } from '../../../../../runner/transport/ssh/keys/certificate.js'
+import { needsTools, pathOf } from '../../../../support/tools.js'
 
 const folder = mkdtempSync(join(tmpdir(), 'tsplay-cert-'))
 const keygen = (...args: string[]): void => {
@@ -27,7 +28,9 @@ const noon = Date.parse('2026-06-01T12:00:00Z')
 const problem = (blob: Buffer, host = 'node1.example', now = noon): string | undefined =>
   certificateProblem(parseCertificate(blob)!, host, now)
 
+needsTools('ssh-keygen')
 beforeAll(() => {
+  if (!pathOf('ssh-keygen')) return
   keygen('-t', 'ed25519', '-N', '', '-f', 'host')
   keygen('-t', 'ed25519', '-N', '', '-f', 'ca')
   keygen('-t', 'rsa', '-b', '2048', '-N', '', '-f', 'rsa')

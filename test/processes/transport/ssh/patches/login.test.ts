@@ -7,6 +7,7 @@ import { join } from 'node:path'
 import ssh2 from 'ssh2'
 import { afterAll, describe, expect, it } from 'vitest'
 import { createTransport } from '../../../../../runner/transport/index.js'
+import { needsTools } from '../../../../support/tools.js'
 
 const folder = mkdtempSync(join(tmpdir(), 'tsplay-hooks-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
@@ -24,6 +25,7 @@ describe('the ssh2 login patch', () => {
     ['rsa', ['-b', '2048']],
     ['rsa', ['-b', '2048', '-m', 'PEM']],
   ])('sends a valid signature in the first request with a %s key %j', async (type, more) => {
+    needsTools('ssh-keygen')
     const file = join(folder, `${type}${more.join('')}`)
     expect(spawnSync('ssh-keygen', ['-q', '-t', type, ...more, '-N', '', '-f', file]).status).toBe(0)
     const attempts: string[] = []
