@@ -6,6 +6,7 @@ import { credentialsOf, isCurrent } from '../../../../roles/lib/access/user/cred
 import type { UserRequest } from '../../../../roles/lib/access/user/request.js'
 import { newKey, signingRequest } from '../../../../roles/lib/pki/sign.js'
 import { issue } from '../../../lab/k3s/src/pki/issue.js'
+import { needsTools } from '../../../support/tools.js'
 
 const requestOf = (options: object) =>
   (module.run(module.args.parse(options), {} as never) as { fields: { request: UserRequest } }).fields.request
@@ -43,6 +44,7 @@ it('binds a role in all namespaces on request', () => {
 })
 
 it('creates a signing request with a long subject that OpenSSL verifies', async () => {
+  needsTools('openssl')
   const groups = [...['a', 'b', 'c', 'd'].map((letter) => letter.repeat(64)), '#0c0161', 'a\\41"b"']
   const input = await signingRequest({ name: 'zoë', groups }, newKey())
   const { stdout, stderr } = spawnSync(
