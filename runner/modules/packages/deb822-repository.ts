@@ -9,7 +9,7 @@ import { type Change, defineModule, ModuleFailure } from '../kit/module.js'
 import { mustRun } from '../kit/outcome.js'
 import { bool, mode, name, nameList, text } from '../kit/schema.js'
 import { shellScript } from '../kit/script.js'
-import { renderDeb822, slugOf } from './lib/deb822.js'
+import { hasSameFields, renderDeb822, slugOf } from './lib/deb822.js'
 
 const armorHeader = '-----BEGIN PGP PUBLIC KEY BLOCK-----'
 const isUrl = (value: string) => /^https?:\/\/\S+$/.test(value)
@@ -63,10 +63,12 @@ const args = z
 type Args = z.output<typeof args>
 
 const keyringOf = (args: Args) => `/etc/apt/keyrings/${slugOf(args.name)}.gpg`
+/** Ansible stores an armored key as it is, under this name. */
+const armoredKeyringOf = (args: Args) => keyringOf(args).replace(/gpg$/, 'asc')
 const downloadsKey = (args: Args) =>
   args.state === 'present' && args.signed_by !== undefined && isUrl(args.signed_by)
 
-function sourcesOf(args: Args): string {
+function sourcesOf(args: Args, keyring = keyringOf(args)): string {
   const fields = {
     Enabled: args.enabled,
     Types: args.types,
@@ -84,7 +86,7 @@ function sourcesOf(args: Args): string {
     'Check-Date': args.check_date,
     'Check-Valid-Until': args.check_valid_until,
     PDiffs: args.pdiffs,
-    'Signed-By': downloadsKey(args) ? keyringOf(args) : args.signed_by,
+    'Signed-By': downloadsKey(args) ? keyring : args.signed_by,
   }
   return renderDeb822({ name: args.name, fields })
 }
@@ -140,17 +142,21 @@ export const deb822Repository = defineModule({
   args,
   async probe(host, args: Args): Promise<State> {
     const path = `/etc/apt/sources.list.d/${slugOf(args.name)}.sources`
-    const [sources, keyring] = await Promise.all([
+    const [sources, binary, armored] = await Promise.all([
       probeFile(host, { path, follow: true, contentLimit: 1024 * 1024 }),
       probeFile(host, { path: keyringOf(args), follow: true }),
+      probeFile(host, { path: armoredKeyringOf(args), follow: true }),
     ])
-    return { sources, keyring }
+    const usesArmored = armored.file.kind === 'file' && sources.content?.includes(armored.path)
+    return { sources, keyring: usesArmored ? armored : binary }
   },
   diff(
     args,
     { sources, keyring },
-  ): Change<{ file?: TextFileChanges; key: 'fetch' | 'remove' | '' }> | undefined {
-    const body = args.state === 'present' ? sourcesOf(args) : undefined
+  ): Change<{ file?: TextFileChanges; key: 'fetch' | 'remove' | ''; keyring: string }> | undefined {
+    const wanted = args.state === 'present' ? sourcesOf(args, keyring.path) : undefined
+    const found = sources.content?.toString()
+    const body = wanted && found && hasSameFields(wanted, found) ? found : wanted
     const change = planTextFile({ mode: args.mode }, sources, body)
     const keyringExists = keyring.file.kind !== 'absent'
     const key =
@@ -169,7 +175,7 @@ export const deb822Repository = defineModule({
       ],
       differences: change?.differences ?? [],
       provides: change?.provides ?? [],
-      data: { key, ...(change ? { file: change.data } : {}) },
+      data: { key, keyring: keyring.path, ...(change ? { file: change.data } : {}) },
     }
   },
   async apply(host, args, { data }) {
@@ -186,11 +192,11 @@ export const deb822Repository = defineModule({
       await mustRun(host, script, `fetch the key ${args.signed_by}`)
     }
     if (data.file) await applyTextFile(host, data.file)
-    if (data.key === 'remove') await applyTextFile(host, { remove: keyringOf(args) })
+    if (data.key === 'remove') await applyTextFile(host, { remove: data.keyring })
     return {}
   },
-  result: (args, { sources }) => ({
-    repo: args.state === 'present' ? sourcesOf(args) : null,
+  result: (args, { sources, keyring }) => ({
+    repo: args.state === 'present' ? sourcesOf(args, keyring.path) : null,
     dest: sources.path,
   }),
 })

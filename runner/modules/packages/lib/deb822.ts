@@ -36,3 +36,19 @@ export function renderDeb822({ name, fields }: Deb822Spec): string {
   })
   return `${lines.join('\n')}\n`
 }
+
+/** Returns the fields of a file with one stanza in a canonical form. apt ignores their order, the case of names, and line breaks. */
+function canonical(text: string): string {
+  const fields = text
+    .trim()
+    .split(/\n(?![ \t])/)
+    .map((field) =>
+      field
+        .replace(/^[^:]*:/, (name) => `${name.toLowerCase()} `)
+        .trim()
+        .replace(/\s+/g, ' '),
+    )
+  return fields.sort().join('\n')
+}
+
+export const hasSameFields = (left: string, right: string): boolean => canonical(left) === canonical(right)

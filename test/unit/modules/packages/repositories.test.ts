@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto'
 import { describe, expect, test } from 'vitest'
 import { aptRepository } from '../../../../runner/modules/packages/apt-repository.js'
 import { deb822Repository } from '../../../../runner/modules/packages/deb822-repository.js'
@@ -52,6 +53,35 @@ test('renders a deb822 stanza with an inline key', () => {
       ' -----BEGIN PGP PUBLIC KEY BLOCK-----\n .\n mQ==\n -----END PGP PUBLIC KEY BLOCK-----\n',
   )
   expect(slugOf('My_Repo (é) 2')).toBe('my-repo--2')
+})
+
+describe('a file that Ansible has written', () => {
+  const file = (path: string, text: string) => ({
+    path,
+    content: Buffer.from(text),
+    file: { kind: 'file', mode: '0644', size: text.length, sha256: hash('sha256', text) },
+  })
+  const written =
+    'Components: main\nX-Repolib-Name: x\nSigned-By: /k.gpg\nSuites: stable\nTypes: deb\nURIs: http://a\n'
+  const changeOf = (text: string, more: object = {}, keyring = '/etc/apt/keyrings/x.gpg') => {
+    const args = deb822Repository.args.parse({ ...deb, components: 'main', signed_by: '/k.gpg', ...more })
+    const state = { sources: file('/x.sources', text), keyring: file(keyring, 'key') }
+    return deb822Repository.diff(args, state as never)
+  }
+
+  test('stays if its fields are equal', () => {
+    expect(changeOf(written)).toBeUndefined()
+    const armored = '/etc/apt/keyrings/x.asc'
+    expect(
+      changeOf(written.replace('/k.gpg', armored), { signed_by: 'http://a/key' }, armored),
+    ).toBeUndefined()
+  })
+
+  test.each([
+    written.replace('stable', 'Stable'),
+    written.replace('Suites', '\nSuites'),
+    `${written}Enabled: no\n`,
+  ])('is replaced if they differ: %j', (text) => expect(changeOf(text)).toBeDefined())
 })
 
 const deb = { name: 'x', uris: 'http://a', suites: 'stable' }
