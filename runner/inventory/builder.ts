@@ -2,6 +2,7 @@ import type { Report } from '../errors.js'
 import type { Span } from '../source.js'
 import type { Variable } from '../vars/layers.js'
 import type { Group, InventoryHost } from './inventory.js'
+import type { RangeCount } from './ranges.js'
 
 interface DraftHost {
   readonly name: string
@@ -25,9 +26,12 @@ export interface Draft {
   readonly origins: Map<string, string>
   readonly hosts: Map<string, DraftHost>
   readonly groups: Map<string, DraftGroup>
+  /** The number of hosts that ranges have given so far. */
+  readonly ranges: RangeCount
 }
 
-export const copyDraft = ({ origins, hosts, groups }: Draft): Draft => ({
+export const copyDraft = ({ origins, hosts, groups, ranges }: Draft): Draft => ({
+  ranges: { ...ranges },
   origins: new Map(origins),
   hosts: new Map(
     [...hosts].map(([name, host]) => [
@@ -53,7 +57,7 @@ export const copyDraft = ({ origins, hosts, groups }: Draft): Draft => ({
 })
 
 export function createDraft(): Draft {
-  const draft: Draft = { origins: new Map(), hosts: new Map(), groups: new Map() }
+  const draft: Draft = { origins: new Map(), hosts: new Map(), groups: new Map(), ranges: { hosts: 0 } }
   addChild(draft, 'all', 'ungrouped')
   return draft
 }

@@ -1,5 +1,5 @@
 import { isIPv6 } from 'node:net'
-import { expandRanges, RangeSyntaxError } from './ranges.js'
+import { expandRanges, type RangeCount, RangeSyntaxError } from './ranges.js'
 
 /** A parsed host entry of an inventory. */
 export interface HostKey {
@@ -12,9 +12,9 @@ export interface HostKey {
  * Parses a host entry: a name or a range, optionally with `:port`. An IPv6 address needs brackets if it has a port.
  * @throws RangeSyntaxError if the entry is invalid
  */
-export function readHostKey(key: string): HostKey {
+export function readHostKey(key: string, count?: RangeCount): HostKey {
   const { pattern, port } = splitPort(key)
-  const names = isIPv6Address(pattern) ? [pattern] : expandRanges(pattern)
+  const names = isIPv6Address(pattern) ? [pattern] : expandRanges(pattern, count)
   for (const name of names) {
     const problem = nameProblem(name)
     if (problem) throw new RangeSyntaxError(problem)

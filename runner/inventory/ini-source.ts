@@ -173,7 +173,7 @@ function readHosts(group: string, text: string, span: Span, ini: IniContext): un
     return fail('the file begins with ---, as YAML files do', 'if it is YAML, rename it to .yaml')
   const entries = pairs.flatMap((word) => pairOf(word, span, ini.report) ?? [])
   try {
-    const { names, port } = readHostKey(key.text)
+    const { names, port } = readHostKey(key.text, ini.draft.ranges)
     for (const name of names) setHost(group, name, port, mappingOf(entries, span), span, ini)
     if (names.length === 0)
       ini.report({ code: 'inventory', message: `${key.text} matches no host`, span, severity: 'warning' })

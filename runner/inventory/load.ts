@@ -129,7 +129,7 @@ function readHostList(source: string, draft: Draft, report: Report): void {
     next += piece.length + 1
     if (item === '') continue
     try {
-      const { names, port } = readHostKey(item)
+      const { names, port } = readHostKey(item, draft.ranges)
       for (const name of names) {
         const { vars } = addHost(draft, 'ungrouped', name)
         if (port !== undefined) vars.set('ansible_port', portVariable(port, span))

@@ -1,6 +1,13 @@
 /** The maximum number of hosts that one entry may expand to. */
 const maxHosts = 100_000
 
+/** The maximum for all ranges of an inventory together. Other hosts are bounded by the size of their files. */
+const maxHostsOfRanges = 200_000
+
+export interface RangeCount {
+  hosts: number
+}
+
 const letters = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ'
 
 /** Thrown if a host range cannot be expanded. */
@@ -13,11 +20,15 @@ export class RangeSyntaxError extends Error {}
  * - A zero-padded `begin` sets the width, and `end` must have the same length.
  * - Letters run from a to z, then from A to Z.
  * - A descending numeric range is empty.
+ * @param count the hosts of the inventory's earlier ranges. Those of this one are added
  * @throws RangeSyntaxError
  */
-export function expandRanges(pattern: string): string[] {
-  const names = expand(pattern)
-  if (names.length > maxHosts) throw new RangeSyntaxError(`more than ${maxHosts} hosts`)
+export function expandRanges(pattern: string, count: RangeCount = { hosts: 0 }): string[] {
+  if (!pattern.includes('[')) return expand(pattern)
+  const names = count.hosts > maxHostsOfRanges ? [] : expand(pattern)
+  count.hosts += names.length
+  if (count.hosts > maxHostsOfRanges)
+    throw new RangeSyntaxError(`the ranges of the inventory have more than ${maxHostsOfRanges} hosts in all`)
   return names
 }
 

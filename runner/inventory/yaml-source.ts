@@ -45,7 +45,7 @@ function entriesOf(node: Node, what: string, report: Report): readonly MappingEn
 
 function readHosts(group: string, node: Node, draft: Draft, report: Report): void {
   for (const entry of entriesOf(node, `hosts of ${group}`, report)) {
-    const key = readKey(entry, report)
+    const key = readKey(entry, draft, report)
     const body = isNull(entry.value) ? undefined : asMapping(entry.value, `the host ${entry.key}`, report)
     for (const name of key?.names ?? []) readHost(group, name, key?.port, entry, body, draft, report)
   }
@@ -68,7 +68,7 @@ function readHost(
   for (const [variable, value] of hostVars) vars.set(variable, value)
 }
 
-function readKey({ key, keySpan }: MappingEntry, report: Report): HostKey | undefined {
+function readKey({ key, keySpan }: MappingEntry, draft: Draft, report: Report): HostKey | undefined {
   const raw = keySpan.file.text.slice(keySpan.start, keySpan.end)
   if (raw === key && typeof resolvePlain(raw).value === 'number') {
     const hint = `if it is a name, quote it: "${key}"`
@@ -76,7 +76,7 @@ function readKey({ key, keySpan }: MappingEntry, report: Report): HostKey | unde
     return undefined
   }
   try {
-    const host = readHostKey(key)
+    const host = readHostKey(key, draft.ranges)
     if (host.names.length === 0)
       report({ code: 'inventory', message: `${key} matches no host`, span: keySpan, severity: 'warning' })
     return host

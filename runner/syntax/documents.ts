@@ -9,6 +9,7 @@ import {
   YAMLParseError,
 } from 'yaml'
 import { maxLength } from '../json.js'
+import { estimateTokens } from './token-estimate.js'
 
 type Options = ParseOptions & DocumentOptions & SchemaOptions
 
@@ -50,6 +51,8 @@ const maxErrors = 1000
 /** Counts with the lexer alone, which keeps nothing in memory. A character gives at most a token and two markers. */
 function hasMoreTokens(text: string, limit: number): boolean {
   if (3 * text.length + 3 <= limit) return false
+  // The lexer needs over 10 s to reach the limit.
+  if (estimateTokens(text) > limit) return true
   let count = 0
   for (const _ of lenientLexer().lex(text)) if (++count > limit) return true
   return false

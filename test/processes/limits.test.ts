@@ -2,7 +2,7 @@ import { chmodSync } from 'node:fs'
 import { join } from 'node:path'
 import { Readable } from 'node:stream'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { Parser } from 'yaml'
+import { Lexer, Parser } from 'yaml'
 import { readConfig } from '../../runner/app/options/ansible-config.js'
 import { EvaluationError } from '../../runner/expression/index.js'
 import { compileJinjaFile } from '../../runner/expression/jinja/compile.js'
@@ -166,6 +166,40 @@ describe('input at and beyond a limit', () => {
       },
       [1, 0],
     ],
+    [
+      'more YAML tokens than the limit, before the slow lexer starts',
+      () => {
+        const lex = vi.spyOn(Lexer.prototype, 'lex')
+        onTestFinished(() => lex.mockRestore())
+        const texts = ['[1,1]', '- a\n', 'a: { "b": &c [\'d\'] } # e\r\n', '\n', '- a: |\n    b\n  c: d\n']
+        const refused = texts.map((text) => parseDocuments(text.repeat(200), {}, 150)[0]!.errors[0]!.message)
+        return [[...new Set(refused)], lex.mock.calls.length]
+      },
+      [['this is too long: YAML may have 150 tokens'], 0],
+    ],
+    [
+      'text that only looks like many YAML tokens',
+      () => {
+        const items = '[1, 1], '.repeat(100)
+        const values = [
+          `a${items}`,
+          `"\\"${items}"`,
+          `'''${items}'`,
+          `b # ${items}`,
+          `|\n${'  - [1]\n\n'.repeat(100)}`,
+        ]
+        return values.flatMap((value) => parseDocuments(`a: ${value}\n`, {}, 20)[0]!.errors)
+      },
+      [],
+    ],
+    [
+      'host ranges that expand to over 200,000 hosts in all',
+      () => {
+        const count = { hosts: 0 }
+        return () => ['a[1:100000]', 'b[1:100000]', 'c[1:1]'].map((range) => expandRanges(range, count))
+      },
+      /more than 200000 hosts in all/,
+    ],
     ['11 MB of YAML', () => read(`a: '${'x'.repeat(11_000_000)}'\n`).messages, []],
     ['20,000 levels of YAML', () => read(`a: ${nested(20_000, '[', ']')}\n`).messages.length, 1],
     ['20,000 unmatched closing brackets', () => read(`a: ${'] '.repeat(20_000)}\n`).messages.length, 1],
@@ -229,6 +263,13 @@ describe('input at and beyond a limit', () => {
       }
     }
     expect(result()).toSatisfy((value) => !(value instanceof Error) || value instanceof EvaluationError)
+  })
+
+  it('counts the ranges of all inventory sources together', () => {
+    const files = { hosts: 'a[1:100000]\n', 'more.yaml': 'g: { hosts: { "a[1:100000]": } }\n' }
+    expect(load(files, ['hosts', 'more.yaml', 'c[1:2],']).messages).toEqual([
+      expect.stringContaining('more than 200000 hosts in all'),
+    ])
   })
 
   it('rejects an archive with a path of more than 4096 characters', async () => {
