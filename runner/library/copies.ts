@@ -9,10 +9,10 @@ import { shippedFolder } from './shipped-folder.js'
 /** The key with which each shipped role and playbook states its version. A copy keeps it. */
 export const versionKey = 'tsplay_version'
 
-/** Whether `roles/names.json` lists a role: as a name that k3s-ansible uses too, or as one that is no longer shipped. */
-function isListed(list: 'shared' | 'removed', path: string, files: Files): boolean {
+/** Whether `roles/names.json` lists a role as one whose name k3s-ansible uses too. */
+function isSharedName(path: string, files: Files): boolean {
   const text = files.read(`${shippedFolder('roles', files)}/names.json`)?.text ?? '{}'
-  return (JSON.parse(text)[list] ?? []).includes(basename(path))
+  return (JSON.parse(text).shared ?? []).includes(basename(path))
 }
 
 /** Whether the tasks of a role have Jinja, and none has `<%` or a `# tsplay:` line. */
@@ -26,18 +26,14 @@ function isAnsibleRole(path: string, files: Files): boolean {
 
 /** Whether a role belongs to an Ansible project that uses the name of a shipped role for its own purpose. */
 export const isNamesake = (path: string, files: Files): boolean =>
-  isListed('shared', path, files) && isAnsibleRole(path, files)
+  isSharedName(path, files) && isAnsibleRole(path, files)
 
 export const isShippedRoleName = (path: string, files: Files): boolean =>
   basename(path) !== sharedCode && files.isDirectory(`${shippedFolder('roles', files)}/${basename(path)}`)
 
-export const isRemovedRoleName = (path: string, files: Files): boolean => isListed('removed', path, files)
-
-/** Whether a role of the project takes the place of a shipped one, or was meant to. */
+/** Whether a role of the project takes the place of a shipped one. */
 export const isRoleCopy = (path: string, files: Files): boolean =>
-  isShippedRoleName(path, files)
-    ? !isNamesake(path, files)
-    : isRemovedRoleName(path, files) && !isAnsibleRole(path, files)
+  isShippedRoleName(path, files) && !isNamesake(path, files)
 
 /** Returns the directories of the project's copies. */
 export const findRoleCopies = (project: Project): string[] =>

@@ -1,6 +1,6 @@
 import { basename, resolve } from 'node:path'
 import type { Diagnostic } from '../../errors.js'
-import { isShippedRoleName, versionKey, versionOfRole } from '../../library/copies.js'
+import { versionKey, versionOfRole } from '../../library/copies.js'
 import { shippedFolder } from '../../library/shipped-folder.js'
 import type { Files } from '../../syntax/files.js'
 import { readVersion } from '../../version.js'
@@ -17,19 +17,12 @@ function refusalOf(path: string, stated: string | undefined, what: string, hint:
 export function checkRoleCopy(path: string, files: Files): Diagnostic[] {
   const role = basename(path)
   const original = resolve(shippedFolder('roles', files), role)
-  return isShippedRoleName(path, files)
-    ? refusalOf(
-        path,
-        versionOfRole(path, files),
-        `replaces the shipped role ${role}`,
-        `move it away, copy ${original} again, and repeat your changes. If it is unrelated, rename it`,
-      )
-    : refusalOf(
-        path,
-        undefined,
-        'has the name of a role that is no longer shipped',
-        'delete it: no shipped playbook would run your changes. If it is unrelated, rename it',
-      )
+  return refusalOf(
+    path,
+    versionOfRole(path, files),
+    `replaces the shipped role ${role}`,
+    `move it away, copy ${original} again, and repeat your changes. If it is unrelated, rename it`,
+  )
 }
 
 /** Whether a path ends like that of a part of the shipped playbooks. Only these, and their copies, may import one. */

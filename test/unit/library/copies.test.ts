@@ -81,11 +81,6 @@ describe('a copy of a role', () => {
     expect(errorsOf(cwd, 'cluster.yaml')).toEqual([expect.stringMatching(/^role-copy: roles\/firewall /)])
   })
 
-  it('is refused if its name is no longer shipped, because its edits would not run', () => {
-    const cwd = temporaryFolder({ 'roles/k3s_addons/tasks/main.yaml': '- debug: { msg: <%= 1 %> }\n' })
-    expect(errorsOf(cwd, 'addons.yaml')).toEqual([expect.stringMatching(/^role-copy: roles\/k3s_addons /)])
-  })
-
   it('reads a file of a shipped role through a relative path', async () => {
     const dir = temporaryFolder({
       'roles/k3s_reset/meta/main.yaml': stamp,

@@ -98,11 +98,6 @@ it('does not take the shared code of the shipped roles for a role', async () => 
   expect((await play(site)).stderr).toContain("no role 'lib'")
 })
 
-it('refuses a role that is no longer shipped, and names the changelog', async () => {
-  const { exitCode, stderr } = await play('- { hosts: h1, roles: [kube_survey] }\n')
-  expect([exitCode, stderr]).toEqual([1, expect.stringMatching(/no role 'kube_survey'.*CHANGELOG.md/s)])
-})
-
 it('runs the examples of docs/role-code.md', async () => {
   const page = readFileSync(join(root, 'docs/role-code.md'), 'utf8')
   const examples = [...page.matchAll(/```\w+\n(?:\/\/|#) (\S+)\n(.*?)```/gs)].map(([, path, text]) => [

@@ -1,6 +1,6 @@
 import { basename, dirname, resolve } from 'node:path'
 import { didYouMean } from '../../../errors.js'
-import { isNamesake, isRemovedRoleName } from '../../../library/copies.js'
+import { isNamesake } from '../../../library/copies.js'
 import { sharedCode } from '../../../library/find.js'
 import type { Span } from '../../../source.js'
 import type { ParseContext, Reader } from '../context.js'
@@ -68,9 +68,7 @@ export function findRole(
     code: 'missing-role',
     message: `no role '${name}' in ${folders.join(', ')}`,
     span,
-    hint: isRemovedRoleName(name, reader.files)
-      ? "tsplay no longer ships this role. CHANGELOG.md says what to use, under 'Roles'"
-      : guess && `did you mean '${guess}'?`,
+    hint: guess && `did you mean '${guess}'?`,
   })
   return undefined
 }
