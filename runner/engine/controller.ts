@@ -10,10 +10,12 @@ import { isJinjaTemplate } from '../expression/template/file.js'
 import { type Controller, ModuleFailure, type RenderOptions } from '../modules/kit/module.js'
 import { dialectOf } from '../playbook/dialect.js'
 import type { Task } from '../playbook/plays.js'
+import { hasTextTags, refusalOfTag } from '../playbook/read/language/text-tags.js'
+import { isGuessedJinja } from '../playbook/read/language.js'
 import { shippedNeighbourPath } from '../playbook/read/role/neighbour.js'
 import { searchFolders } from '../playbook/read/search.js'
 import { isVaulted } from '../secrets/vault/envelope.js'
-import { formatPosition } from '../source.js'
+import { formatPosition, type SourceFile } from '../source.js'
 import { fileMemo } from '../syntax/file-memo.js'
 import type { Files } from '../syntax/files.js'
 import { type IncludedVars, readIncludedVars, type VarsRequest } from '../vars/include.js'
@@ -65,6 +67,7 @@ export function createControllers(files: Files, digests: Digests): ControllerFac
       encrypted,
       outputDirectory: dialectOf(task.span).fetchesBesidePlaybook ? playbookDir : undefined,
       render(path, { syntax = {}, src, dest } = {}) {
+        if (isGuessedJinja(task.span.file)) refuseTextTags(files.read(path), task, scope)
         const prefersJinja = path.endsWith('.j2') || dialectOf(task.span).rendersFilesAsJinja
         return String(
           template(path, syntax, dialectOf(task.span).rendersFilesAsJinja).evaluate(
@@ -104,6 +107,18 @@ function findFile(
       ? `no such file on the controller: ${expanded}`
       : `no file '${path}' in ${folders.join(', ')}`,
   )
+}
+
+/** Repeats the check before the run, which cannot see a template whose name is computed. */
+function refuseTextTags(file: SourceFile | undefined, { span }: Task, scope: Scope): void {
+  if (!file || !hasTextTags(file)) return
+  const defined = new Set(scope.names())
+  const refusal = refusalOfTag(
+    { text: file.text, span },
+    (name) => defined.has(name),
+    `the template ${file.path}`,
+  )
+  if (refusal) throw new ModuleFailure(refusal.message, {}, refusal.hint)
 }
 
 type Syntax = NonNullable<RenderOptions['syntax']>

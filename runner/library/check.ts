@@ -42,6 +42,10 @@ export interface RunOutline {
   reads(name: string): boolean
   /** Whether the inventory, `-e`, or the user's own playbooks and roles read it. */
   userReads(name: string): boolean
+  /** Whether a playbook, role, hook or template of the project reads it, also one that this run does not load. It searches files. */
+  projectReads(name: string): boolean
+  /** Whether any shipped playbook or role reads it. It searches files. */
+  shippedReads(name: string): boolean
   /** Whether the user's own playbooks and roles override it. */
   userSets(name: string): boolean
   /** Whether `vars/` of a shipped role overrides it. */

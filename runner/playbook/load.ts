@@ -13,17 +13,19 @@ import type { Files } from '../syntax/files.js'
 import { extraLayer } from '../vars/extra.js'
 import type { Layer } from '../vars/layers.js'
 import { checkRoleCopy } from './check/copies.js'
-import { checkPlan } from './check/index.js'
+import { allTasks, checkPlan, tasksOf } from './check/index.js'
 import { inventoryLayers } from './check/inventory.js'
 import { runChecks } from './check/role-checks.js'
+import { outlineOf } from './check/run-outline.js'
 import { strictly } from './check/strict.js'
+import { checkTextTags, checkVariableTags } from './check/text-tags.js'
 import { checkVarsOfFirstPlaybook, checkVarsOfProject } from './check/unread-vars.js'
 import { dialectOf } from './dialect.js'
 import type { Plan, PlayDefaults } from './plays.js'
 import type { Deferral, Reader } from './read/context.js'
 import { summarized } from './read/deferred/shipped-includes.js'
 import { readDirective } from './read/include/include.js'
-import { checkVariableTags, isShipped } from './read/language.js'
+import { isShipped } from './read/language.js'
 import { readEntryPoint } from './read/playbook.js'
 import { playbookFiles } from './read/role/find.js'
 import { withVarsDirs, withVarsOfPlays } from './vars-directories.js'
@@ -183,6 +185,7 @@ function loadWithLibrary(options: LoadOptions, library: Library, root?: string):
   const reader: Reader = {
     files,
     report,
+    cwd: options.cwd,
     extraVars,
     rolePaths: [
       ...(options.rolePaths ?? []),
@@ -197,6 +200,10 @@ function loadWithLibrary(options: LoadOptions, library: Library, root?: string):
     usedRoles: new Set(),
     checks: new Map(),
     headers: [],
+    textTags: [],
+    definedNames: new Set(),
+    checkLate: ({ children, exposes }, late) =>
+      checkTextTags(children.flatMap(tasksOf), exposes, dirname(playbooks[0]!.path), late),
     playDefaults: options.playDefaults,
     readDirective,
     nextId: () => ++id,
@@ -258,10 +265,14 @@ function loadWithLibrary(options: LoadOptions, library: Library, root?: string):
   const used = checkPlan(plan, { ...options, playbookOptions, files, hasInventory, report })
   if (playbooks[0]) checkVarsOfFirstPlaybook(plan, dirname(playbooks[0].path), options.cwd, reader)
   if (hasInventory && areShipped(options)) checkVarsOfProject(plan, used, options.cwd, reader)
-  if (hasInventory) runChecks(plan, reader, used, found)
+  const outline = outlineOf(plan, reader, used)
+  if (hasInventory) runChecks(plan, reader, outline, found)
   const sources = playbooks.flatMap(({ path }) => files.read(path) ?? [])
   const layers = [...inventoryLayers(inventory), ...plays.flatMap((play) => play.layers)]
-  checkVariableTags(sources, layers, report)
+  const prompted = plays.flatMap(({ prompts }) => prompts.map(({ name }) => name))
+  for (const name of prompted) reader.definedNames.add(name)
+  checkTextTags(plays.flatMap(allTasks), [extraVars, ...layers], dirname(playbooks[0]?.path ?? '.'), reader)
+  checkVariableTags(sources, layers, outline.userReads, reader)
   stopCaching()
   const diagnostics = plan.configures ? found.map((one) => strictly(one, inventoryProblems.has(one))) : found
   const errors = diagnostics.filter((diagnostic) => diagnostic.severity !== 'warning')

@@ -19,8 +19,10 @@ const ofKubespray: Unsupported = {
 
 const ofK3s: Unsupported = { instead: 'the variables of kubeadm clusters', harmless: [] }
 
-/** Names the variables of other installers that have no effect, in one finding for each replacement. */
-export function installerFindings({ settings, run, isKubespray, distribution }: Cluster): Finding[] {
+type Group = readonly [instead: string, { readonly first: Setting; readonly names: ReadonlySet<string> }]
+
+/** Returns the variables of other installers that have no effect, grouped by their replacement. */
+function unsupportedGroups({ settings, run, isKubespray, distribution }: Cluster): Group[] {
   // The translation names those of kubespray, once the hosts have the variables of k8s_cluster.
   if (isKubespray) return []
   const isTechnoTim = settings.some(({ name }) => technoTim.has(name) && !run.userReads(name))
@@ -39,11 +41,25 @@ export function installerFindings({ settings, run, isKubespray, distribution }: 
     const group = found.getOrInsertComputed(entry.instead, () => ({ first: setting, names: new Set() }))
     group.names.add(name)
   }
-  return [...found].map(([instead, { first, names }]) =>
-    noEffect(
+  return [...found]
+}
+
+export const installerNames = (cluster: Cluster): string[] =>
+  unsupportedGroups(cluster).flatMap(([, { names }]) => [...names])
+
+/** Names the variables of other installers that have no effect, in one finding for each replacement. */
+export function installerFindings(cluster: Cluster): Finding[] {
+  return unsupportedGroups(cluster).map(([instead, { first, names }]) => {
+    const read = [...names].filter((name) => cluster.run.userReads(name))
+    const others = names.size > read.length ? '. Delete the others, or list them too' : ''
+    const remedy =
+      read.length === 0
+        ? 'delete them, or list them in tsplay_own_names'
+        : `your own values read ${read.join(', ')}: keep that, and list it in tsplay_own_names${others}`
+    return noEffect(
       first,
       `variables of another installer have no effect: ${[...names].join(', ')}`,
-      `delete them, or list them in tsplay_own_names. Instead: ${instead}`,
-    ),
-  )
+      `${remedy}. Instead: ${instead}`,
+    )
+  })
 }

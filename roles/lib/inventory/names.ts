@@ -2,6 +2,7 @@ import type { Finding } from 'tsplay'
 import { didYouMean, editDistance } from 'tsplay/kit'
 import { type Cluster, noEffect } from './cluster.js'
 import { isInstallerVariable } from './installer-variables.js'
+import { installerNames } from './installers.js'
 
 const ownPrefix = /^(k3s|k8s|kube|kubeadm|kubernetes|cluster)_/
 
@@ -47,26 +48,71 @@ export function sharedFindings(cluster: Cluster): Finding[] {
   })
 }
 
-/** Reports variables that nothing reads, and whose name is almost one of ours. */
-export function nameFindings(cluster: Cluster): Finding[] {
+/** The prefixes of the settings: `cluster_`, and the names of the shipped roles. */
+const settingPrefix =
+  /^(k3s|kube|kubeadm|cluster|firewall|node_prep|preflight|api_vip|cgroup_driver|container_runtime|conformance|tsplay)_/i
+
+/** The variables of public firewall roles, such as those of geerlingguy, robertdebock, mikegleasonjr and linux-system-roles. */
+const ofFirewallRoles = new RegExp(
+  `^firewall_(${`state enabled_at_boot flush_rules_and_chains template (allowed|allowed_incoming|forwarded)_(tcp|udp)_ports
+  (ip6_)?additional_rules enable_ipv6 log_dropped_packets disable_(firewalld|ufw|conflicting_services) services ports rules
+  interfaces default_(protocol|rule) v[46]_(configure|add_comment|(flush|default|group|host)_rules)`
+    .split(/\s+/)
+    .join('|')})$`,
+)
+
+interface NameProblem {
+  readonly kind: 'internal' | 'unread'
+  readonly meant: string | undefined
+}
+
+/** @param reachesCluster whether a host of the cluster gets the variable. Other hosts may use our prefixes as they like */
+function problemOf(name: string, reachesCluster: boolean, cluster: Cluster): NameProblem | undefined {
   const { run, documented } = cluster
-  const problems = new Map<string, readonly [message: string, hint: string | undefined] | undefined>()
-  const problemOf = (name: string) => {
-    const isKnown = documented.has(name) || name.startsWith('ansible_')
-    if (isKnown || isInstallerVariable(name, cluster) || sharedSetting(name, cluster)) return undefined
-    const meant = nearMiss(name, cluster)
-    const hint = meant && `did you mean '${meant}'?`
-    if (ownPrefix.test(name) && run.isInternal(name))
-      return [`'${name}' is an internal variable, which the inventory cannot set`, hint] as const
-    if (!meant || run.reads(name) || run.userReads(name)) return undefined
-    return [`nothing uses the variable '${name}'`, hint] as const
-  }
-  return cluster.settings.flatMap((setting) => {
-    const { name } = setting
-    const problem = problems.getOrInsertComputed(name, problemOf)
+  const isKnown = documented.has(name) || name.startsWith('ansible_') || name === 'tsplay_own_names'
+  if (isKnown || run.ownNames.has(name) || isInstallerVariable(name, cluster) || sharedSetting(name, cluster))
+    return undefined
+  const meant = nearMiss(name, cluster)
+  if (ownPrefix.test(name) && run.isInternal(name)) return { kind: 'internal', meant }
+  if (!meant && !(reachesCluster && settingPrefix.test(name))) return undefined
+  if (run.reads(name) || run.options.has(name) || run.userReads(name) || ofFirewallRoles.test(name))
+    return undefined
+  return run.projectReads(name) || (!meant && run.shippedReads(name)) ? undefined : { kind: 'unread', meant }
+}
+
+/** Reports internal variables, and those that nothing reads although they have one of our prefixes, or almost one of our names. */
+export function nameFindings(cluster: Cluster): Finding[] {
+  const { run, settings, servers, agents } = cluster
+  const etcd = cluster.groups.get(
+    String(cluster.settingOf(cluster.firstServer ?? 'localhost', 'kubeadm_etcd_group')?.value ?? 'etcd'),
+  )
+  const members = new Set([...servers, ...agents, ...(etcd?.hosts ?? [])])
+  const found = [...Map.groupBy(settings, ({ name }) => name)].flatMap(([name, places]) => {
+    const ofMembers = places.filter(
+      ({ hosts }) => !cluster.isFinal || hosts.some((host) => members.has(host)),
+    )
+    const problem = problemOf(name, ofMembers.length > 0, cluster)
     // `-e` overrides internal variables too.
-    return problem && !(setting.isExtra && run.isInternal(name)) ? [noEffect(setting, ...problem)] : []
+    const shown = places.filter(({ isExtra }) => !(isExtra && problem && run.isInternal(name)))
+    return problem && shown.length > 0 ? [{ name, ...problem, places: shown }] : []
   })
+  const unknown = found.filter(({ kind, meant }) => kind === 'unread' && !meant)
+  const foreign = [...run.ownNames, ...found.map(({ name }) => name), ...installerNames(cluster)]
+  const declare = `add this line to the variables of all hosts: tsplay_own_names: [${[...new Set(foreign)].join(', ')}]`
+  const single = found.flatMap(({ name, kind, meant, places }) => {
+    const guess = meant && `did you mean '${meant}'?`
+    if (kind === 'internal')
+      return places.map((at) =>
+        noEffect(at, `'${name}' is an internal variable, which the inventory cannot set`, guess),
+      )
+    const hint = unknown.length > 0 ? guess : `${guess} If it is your own, ${declare}`
+    return meant ? places.map((at) => noEffect(at, `nothing uses the variable '${name}'`, hint)) : []
+  })
+  if (!unknown[0]) return single
+  const names = unknown.map(({ name }) => `'${name}'`).join(', ')
+  const [noun, they] = unknown.length === 1 ? ['variable', 'it is'] : ['variables', 'they are']
+  const hint = `\`tsplay doc settings\` lists the settings. If ${they} your own, ${declare}`
+  return [...single, noEffect(unknown[0].places[0], `nothing uses the ${noun} ${names}`, hint)]
 }
 
 function nearMiss(given: string, { documented, distribution }: Cluster): string | undefined {

@@ -1,11 +1,10 @@
 import { type Diagnostic, didYouMean } from '../../errors.js'
-import type { Check, CheckInput, Finding } from '../../library/check.js'
+import type { Check, CheckInput, Finding, RunOutline } from '../../library/check.js'
 import { documentedVariables } from '../../library/role-options.js'
 import type { Span } from '../../source.js'
 import { spanWithin } from '../../vars/place.js'
 import type { Plan } from '../plays.js'
 import type { Reader } from '../read/context.js'
-import { outlineOf } from './run-outline.js'
 import { readSettings, type Settings } from './settings.js'
 
 /** A finding that repeats, for example on each host, is shown at this many places. */
@@ -13,15 +12,9 @@ const maxPlaces = 3
 
 /**
  * Calls the role functions that the playbooks and roles list in `checks`, and reports their findings.
- * @param used the variables that expressions read
  * @param earlier the diagnostics so far. A setting that already has one gets no second.
  */
-export function runChecks(
-  plan: Plan,
-  reader: Reader,
-  used: ReadonlySet<string>,
-  earlier: readonly Diagnostic[],
-): void {
+export function runChecks(plan: Plan, reader: Reader, run: RunOutline, earlier: readonly Diagnostic[]): void {
   if (reader.checks.size === 0) return
   const { inventory, library } = plan
   const settings = readSettings(plan, reader.extraVars)
@@ -35,7 +28,7 @@ export function runChecks(
       ]),
     ),
     documented: documentedVariables(),
-    run: outlineOf(plan, reader, used),
+    run,
   }
   const findings = [...reader.checks].flatMap(([name, span]) => {
     const check = library.functions.get(name) as Check | undefined

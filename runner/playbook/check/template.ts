@@ -12,13 +12,8 @@ import type { Task } from '../plays.js'
 import { lacksSign } from '../read/language.js'
 import { searchFolders } from '../read/search.js'
 
-/** Compiles a task's template and reports its errors. Returns undefined unless `src` is constant and the file exists. */
-export function templateOf(
-  task: Task,
-  playbookDir: string,
-  files: Files,
-  report: Report,
-): Compiled | undefined {
+/** Returns a task's template. Returns undefined unless `src` is constant and the file exists. */
+export function templateFileOf(task: Task, playbookDir: string, files: Files): SourceFile | undefined {
   const { module, argumentNames, parts } = task.action
   const src = module.name === 'template' ? parts[argumentNames.indexOf('src')]?.constant?.value : undefined
   if (typeof src !== 'string' || src.startsWith('~')) return undefined
@@ -27,7 +22,17 @@ export function templateOf(
   const path = searchFolders('templates', task, playbookDir)
     .map((dir) => resolve(dir, src))
     .find((candidate) => files.isFile(candidate))
-  const file = path === undefined ? undefined : files.read(path)
+  return path === undefined ? undefined : files.read(path)
+}
+
+/** Compiles a task's template, if it is known before the run, and reports its errors. */
+export function templateOf(
+  task: Task,
+  playbookDir: string,
+  files: Files,
+  report: Report,
+): Compiled | undefined {
+  const file = templateFileOf(task, playbookDir, files)
   if (file && lacksSign(task.span.file)) checkOtherTags(file, task, report)
   if (!file || !dialectOf(task.span).rendersFilesAsJinja)
     return file && compileTemplate(file, report, { files })

@@ -11,7 +11,8 @@ import { isNull } from '../../syntax/read.js'
 import type { Layer } from '../../vars/layers.js'
 import { dialectOf } from '../dialect.js'
 import type { PlaybookHeader } from '../header.js'
-import type { Handler, Keywords, PlanNode, PlayDefaults, RoleInfo } from '../plays.js'
+import type { Handler, Included, Keywords, PlanNode, PlayDefaults, RoleInfo } from '../plays.js'
+import type { TextTag } from './language/text-tags.js'
 import type { RoleUse } from './role/layers.js'
 import type { SharedParts } from './role/types.js'
 
@@ -27,6 +28,8 @@ export interface Deferral {
 export interface Reader {
   readonly files: Files
   readonly report: Report
+  /** The base directory for relative paths. */
+  readonly cwd: string
   /** The variables from `-e`. */
   readonly extraVars: Layer
   readonly inventory?: Inventory
@@ -46,6 +49,12 @@ export interface Reader {
   readonly headers: PlaybookHeader[]
   /** Collects the functions that playbooks and roles list in `checks`. */
   readonly checks: Map<string, Span>
+  /** Collects the texts with `<%` in files that are guessed to be Jinja, until they are checked. */
+  readonly textTags: TextTag[]
+  /** The variables that the run defines anywhere. It is filled once the plan is read. */
+  readonly definedNames: Set<string>
+  /** Checks the tasks of an include that is read during the run. It is injected because the checks import the readers. */
+  readonly checkLate?: (included: Included, reader: Reader) => void
   /** The values that variables can have in this run, as the headers of the enclosing playbooks declare them. */
   readonly possibleValues?: ReadonlyMap<string, readonly unknown[]> | undefined
   readonly playDefaults?: PlayDefaults | undefined

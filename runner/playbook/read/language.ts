@@ -1,13 +1,14 @@
-import { resolve } from 'node:path'
-import type { Report } from '../../errors.js'
+import { basename, resolve } from 'node:path'
 import { findJinja } from '../../expression/jinja/find.js'
 import { isJinja, languageHint, markedLanguage, markJinja } from '../../expression/language.js'
-import { formatPosition, type SourceFile } from '../../source.js'
+import type { Inventory } from '../../inventory/inventory.js'
+import { formatPosition, type SourceFile, type Span } from '../../source.js'
 import type { Files } from '../../syntax/files.js'
 import { parseYaml } from '../../syntax/yaml.js'
-import type { Layer } from '../../vars/layers.js'
+import { inventoryLayers } from '../check/inventory.js'
 import type { Reader } from './context.js'
-import { signsIn } from './language/signs.js'
+import { checkLanguageLines } from './language/line.js'
+import { type Sign, signsIn } from './language/signs.js'
 
 const yamlFolders = ['tasks', 'handlers', 'defaults', 'vars', 'meta']
 
@@ -15,6 +16,11 @@ const filesWithoutSign = new WeakSet<SourceFile>()
 
 /** Whether no expression shows the language of a file. Below a caller with a sign of Jinja, Ansible's meaning is certain. */
 export const lacksSign = (file: SourceFile): boolean => filesWithoutSign.has(file)
+
+const guessedJinja = new WeakSet<SourceFile>()
+
+/** Whether a file is Jinja, and no `# tsplay:` line has said so. */
+export const isGuessedJinja = (file: SourceFile): boolean => guessedJinja.has(file)
 
 export const isShipped = (path: string, { shipped }: Reader): boolean =>
   shipped.some((folder) => path.startsWith(`${folder}/`))
@@ -30,9 +36,11 @@ export function detectRoleLanguage(path: string, reader: Reader, caller: SourceF
   const sources = yamlFolders
     .flatMap((folder) => filesIn(resolve(path, folder), files).filter(isYaml))
     .flatMap((source) => readIfText(source, files))
-  if (!sources.some(isJinja) && !choosesJinja(sources, caller, reader.report)) return false
+  const templates = filesIn(resolve(path, 'templates'), files)
+  const jinjaTemplate = templates.find((name) => name.endsWith('.j2'))
+  if (!sources.some(isJinja) && !choosesJinja(sources, caller, reader, jinjaTemplate)) return false
   for (const file of sources) markJinja(file)
-  for (const file of filesIn(resolve(path, 'templates'), files).flatMap((each) => readIfText(each, files)))
+  for (const file of templates.flatMap((each) => readIfText(each, files)))
     if (!file.path.endsWith('.ejs') || findJinja(file.text)) markJinja(file)
   return true
 }
@@ -40,37 +48,82 @@ export function detectRoleLanguage(path: string, reader: Reader, caller: SourceF
 /** Chooses the language of a playbook, or of a task file outside a role's directories, and marks the file. */
 export function detectFileLanguage(file: SourceFile, reader: Reader, caller?: SourceFile): void {
   if (isShipped(file.path, reader) || isJinja(file)) return
-  if (choosesJinja([file], caller, reader.report)) markJinja(file)
+  if (choosesJinja([file], caller, reader)) markJinja(file)
 }
 
-/** Applies the rule for the language to the files that share one. Contradicting signs are an error. */
+/**
+ * Applies the rule for the language to the files that share one. Contradicting signs are an error.
+ * @param jinjaTemplate a `*.j2` of the role
+ */
 function choosesJinja(
   sources: readonly SourceFile[],
   caller: SourceFile | undefined,
-  report: Report,
+  reader: Reader,
+  jinjaTemplate?: string,
 ): boolean {
+  checkLanguageLines(sources, reader.report)
   const marked = sources.map(markedLanguage).find(Boolean)
   if (marked) return marked === 'jinja'
-  const first = new Map(sources.flatMap((file) => signsIn(parseYaml(file, () => undefined))).reverse())
-  const hasJavascript = first.has('javascript code') || first.has('javascript text')
-  const [jinja, javascript] =
-    first.has('jinja') || hasJavascript
-      ? [first.get('jinja'), first.get('javascript code')]
-      : [first.get('ansible'), first.get('javascript name') ?? first.get('ejs')]
-  if (jinja && javascript) {
-    const message = `this is JavaScript, but ${formatPosition(jinja)} is Jinja: a playbook or role has one language`
-    report({ code: 'template', message, span: javascript, hint: languageHint })
+  const refuse = (message: string, span: Span): false => {
+    reader.report({ code: 'template', message, span, hint: languageHint })
     return false
   }
-  if (jinja) return true
-  if (hasJavascript || first.has('javascript name')) return false
-  const followsJinja = !first.has('ejs') && (!caller || isJinja(caller))
-  if (!followsJinja || !caller || lacksSign(caller)) for (const file of sources) filesWithoutSign.add(file)
+  const isDefined = (name: string) => isUserVariable(name, reader)
+  const signs = sources.flatMap((file) =>
+    signsIn(
+      parseYaml(file, () => undefined),
+      isDefined,
+    ),
+  )
+  const first = (...wanted: readonly Sign[]) => signs.find(([sign]) => wanted.includes(sign))?.[1]
+  const certain = first('jinja')
+  const jinja = certain ?? first('ansible')
+  const javascript = certain
+    ? first('javascript code')
+    : first('javascript code', 'javascript text', 'javascript name', 'ejs')
+  if (jinja && javascript)
+    return refuse(
+      `this is JavaScript, but ${formatPosition(jinja)} is Jinja: a playbook or role has one language`,
+      javascript,
+    )
+  if (jinja) {
+    for (const [sign, span, text] of signs)
+      if (sign === 'javascript text') reader.textTags.push({ text, span })
+    for (const file of sources) guessedJinja.add(file)
+    return true
+  }
+  if (first('javascript code', 'javascript text', 'javascript name')) return false
+  const followsJinja = !javascript && (!caller || isJinja(caller))
+  const isCertain = followsJinja && caller !== undefined && !lacksSign(caller)
+  const style = first('javascript style')
+  if (style && followsJinja && !isCertain)
+    return refuse(
+      'this looks like JavaScript, but without a sign of a language it would be read as Jinja',
+      style,
+    )
+  if (jinjaTemplate && !followsJinja && sources[0])
+    return refuse(
+      `this role would be read as JavaScript, but ${basename(jinjaTemplate)} looks like Jinja, and no expression shows the language`,
+      { file: sources[0], start: 0, end: 0 },
+    )
+  if (!isCertain) for (const file of sources) filesWithoutSign.add(file)
+  if (followsJinja && (!caller || isGuessedJinja(caller))) for (const file of sources) guessedJinja.add(file)
   return followsJinja
 }
 
+const inventoryNames = new WeakMap<Inventory, ReadonlySet<string>>()
+
+function isUserVariable(name: string, { extraVars, inventory }: Reader): boolean {
+  const namesOf = (each: Inventory) =>
+    new Set([...inventoryLayers(each)].flatMap(({ vars }) => [...vars.keys()]))
+  return (
+    extraVars.vars.has(name) ||
+    (!!inventory && inventoryNames.getOrInsertComputed(inventory, namesOf).has(name))
+  )
+}
+
 /** Reads a file and ignores errors. A template may be binary, which is reported when a task renders it. */
-function readIfText(path: string, files: Files): SourceFile[] {
+export function readIfText(path: string, files: Files): SourceFile[] {
   try {
     const file = files.read(path)
     return file ? [file] : []
@@ -85,16 +138,4 @@ function filesIn(folder: string, files: Files): string[] {
   return (files.list(folder) ?? []).flatMap(({ name, isDirectory }) =>
     isDirectory ? filesIn(resolve(folder, name), files) : [resolve(folder, name)],
   )
-}
-
-/** Warns about `<%` in variable files if all playbooks are clearly Ansible's, where it is more likely meant as text. */
-export function checkVariableTags(playbooks: readonly SourceFile[], layers: Layer[], report: Report): void {
-  if (!playbooks.every((file) => isJinja(file) && /\{\{|ansible\.builtin\./.test(file.text))) return
-  for (const [name, { value, origin }] of layers.flatMap(({ vars }) => [...vars])) {
-    const [text, span] = [JSON.stringify(value.written) ?? '', origin.span]
-    if (!span || !text.includes('<%') || findJinja(text) || isJinja(span.file) || markedLanguage(span.file))
-      continue
-    const message = `<% %> in ${name} is evaluated as JavaScript`
-    report({ code: 'template', severity: 'warning', message, span, hint: languageHint })
-  }
 }

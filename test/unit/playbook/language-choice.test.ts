@@ -43,7 +43,6 @@ describe.each(['jinja', 'javascript'])('below a caller in %s', (caller) => {
     ['jinja', ['ansible.builtin.ping: {}']],
     ['javascript', [message('<%= 1 %>')]],
     ['javascript', [message("<%= '{{ a }}' %>")]],
-    ['javascript', [message('<%= 1 %>'), 'ansible.builtin.ping: {}', condition("'a' in vars")]],
     ['javascript', [condition("greeting === '{{ a }}'")]],
     ['javascript', [condition('ports.length > 0')]],
     ['javascript', [condition('/is up/.test(state)')]],
@@ -85,11 +84,176 @@ it.each([
   [condition('greeting | bool'), 'stat: { path: "/<%= greeting %>" }'],
   [condition("'web' in group_names"), condition("toBool('yes')")],
   ['ansible.builtin.ping: {}', 'template: { src: a.ejs, dest: /a }'],
+  ['ansible.builtin.ping: {}', message('pool: <%= 2 + 3 %>')],
+  ['ansible.builtin.ping: {}', condition('greeting.length > 8')],
+  ['ansible.builtin.ping: {}', condition('greeting === state')],
+  [condition("'web' in group_names"), message('<%= 1 %>')],
 ])('refuses %s beside %s, and names both places', async (jinja, javascript) => {
   const ran = await play(playbook(jinja, javascript), { files: { 'a.ejs': '' } })
   expect(ran).toMatchObject({ exitCode: 1, events: [] })
   expect(ran.stderr).toMatch(/play.yaml:6:\d+: error: this is JavaScript, but \S*play.yaml:5:\d+ is Jinja/)
   expect(ran.stderr).toContain(lineToAdd)
+})
+
+type Options = Parameters<typeof play>[1]
+
+async function expectRefusal(text: string, reason: RegExp, options: Options = {}): Promise<void> {
+  const ran = await play(text, options)
+  expect(ran).toMatchObject({ exitCode: 1, events: [], stderr: expect.stringMatching(reason) })
+  expect(ran.stderr).toContain(lineToAdd)
+}
+
+describe('a condition in the style of JavaScript', () => {
+  const conditions = [
+    'vars.replicas == 3',
+    "vars['replicas'] != 3",
+    "greeting.replace('.', '') == '12.3'",
+    "ports.join(',') == '80,443'",
+    'count.skipped == false',
+    'count.stdout > 2',
+  ]
+
+  it.each(conditions)('stops the run as the only sign: %s', async (text) => {
+    await expectRefusal(playbook(condition(text)), /looks like JavaScript/)
+    const files = { 'roles/r/tasks/main.yml': list([condition(text)]) }
+    await expectRefusal(playbook('import_role: { name: r }'), /looks like JavaScript/, { files })
+  })
+
+  it.each([message('{{ 1 }}'), 'ansible.builtin.ping: {}'])('is Jinja beside %s', async (sign) => {
+    expect(await languageOf(playbook(...probe, sign, ...conditions.map(condition)))).toBe('jinja')
+  })
+})
+
+it('refuses a role without a sign that JavaScript uses, if it has a *.j2', async () => {
+  const files = {
+    'roles/r/tasks/main.yml': list([condition("ports == ['a']")]),
+    'roles/r/templates/a.j2': 'text',
+  }
+  await expectRefusal(
+    `# tsplay: javascript\n${playbook('import_role: { name: r }')}`,
+    /a.j2 looks like Jinja/,
+    { files },
+  )
+})
+
+describe('a tag beside certain Jinja', () => {
+  const jinja = message('{{ 1 }}')
+  const reads = /reads the variable '\w+' in <% %>/
+
+  it.each([
+    [jinja, message('password=<%= greeting %>')],
+    [condition('greeting is defined'), message('<%= greeting.toUpperCase() %>')],
+    [condition("ansible_hostname == 'web1'"), message('<%= vars.greeting ?? 1 %>')],
+    [message('{{ 1 }} <%= greeting %>')],
+    [jinja, message('<%= @a %> <%= inventory_hostname %>')],
+    [jinja, message('<% if (ports) { %>a<% } %>')],
+    [jinja, 'set_fact: { later: 1 }', message('<%= later %>')],
+    [jinja, '{ debug: { msg: <%= item %> }, loop: [1] }'],
+    [jinja, '{ debug: { msg: <%= own %> }, vars: { own: 1 } }'],
+    [jinja, '{ ping: {}, loop: <%= ports %> }'],
+    [jinja, 'template: { src: a.conf, dest: /a }'],
+    [jinja, 'template: { src: a.j2, dest: /a }'],
+  ])('stops the run if it reads a variable: %s %s', async (...tasks) => {
+    await expectRefusal(playbook(...tasks), reads, {
+      files: { 'a.conf': '<%= greeting %>', 'a.j2': '<%= greeting %>' },
+    })
+  })
+
+  it('knows the variables of the inventory, of -e and of a role', async () => {
+    const files = { 'group_vars/all.yml': 'db: shop\n' }
+    await expectRefusal(playbook(jinja, message('<%= db %>')), reads, { files })
+    await expectRefusal(playbook(jinja, message('<%= db %>')), reads, { args: ['-e', 'db=shop'] })
+    const role = {
+      'roles/r/tasks/main.yml': list([jinja]),
+      'roles/r/defaults/main.yml': 'a: 1\nb: <%= a %>\n',
+    }
+    await expectRefusal(playbook('import_role: { name: r }'), reads, { files: role })
+  })
+
+  it('does not take a variable with the name of a fact as certain', async () => {
+    const text = playbook(condition("ansible_hostname == 'web1'"), message('<%= 2 + 3 %>'))
+    await expectRefusal(text, /this is JavaScript/, {
+      files: { 'group_vars/all.yml': 'ansible_hostname: web1\n' },
+    })
+  })
+
+  it.each([
+    'include_tasks: "{{ greeting }}.yml"',
+    'template: { src: "{{ greeting }}.conf", dest: "{{ playbook_dir }}/out" }',
+  ])('fails a task whose file is only known during the run: %s', async (task) => {
+    const files = { 'hello.yml': list([jinja, message('<%= state %>')]), 'hello.conf': '<%= state %>' }
+    const ran = await play(playbook(task), { files })
+    expect(ran).toMatchObject({ exitCode: 2, messages: [], stdout: expect.stringMatching(reads) })
+  })
+
+  it.each([
+    ["<%= ENV['A'] %>"],
+    ['<%= @greeting %>'],
+    ['<% items.each do |item| %><%= item %><% end %>'],
+    ['{% raw %}<%= greeting %>{% endraw %}', '<%= greeting %>'],
+    ['<%= {{ greeting }} %>', '<%= hello %>'],
+  ])('stays text: %s', async (text, shown = text) => {
+    const ran = await play(playbook(jinja, `{ name: ${JSON.stringify(text)}, ${message(text)} }`))
+    expect(ran).toMatchObject({ exitCode: 0, stderr: '', messages: ['h1: 1', `h1: ${shown}`] })
+  })
+
+  it('stays text with the line', async () => {
+    const ran = await play(`# tsplay: jinja\n${playbook(message('<%= greeting %>'))}`)
+    expect(ran.messages).toEqual(['h1: <%= greeting %>'])
+  })
+
+  it.each([
+    ['<%= 2 + 3 %>', /evaluated as JavaScript/],
+    ['<%= greeting %> {{ state }}', reads],
+  ])('stops the run in a variable that it uses: %s', async (value, reason) => {
+    const files = { 'group_vars/all.yml': `line: ${value}\n` }
+    await expectRefusal(playbook(message('{{ line }}')), reason, { files })
+    await expectRefusal(playbook(jinja, condition('line is defined')), reason, { files })
+    expect((await play(playbook(jinja), { files })).exitCode).toBe(0)
+  })
+})
+
+describe('the line that chooses the language', () => {
+  it.each([
+    '# tsplay: JavaScript',
+    '#tsplay: javascript',
+    '# tsplay:jinja',
+    '# TSPLAY: jinja',
+    '# tsplay javascript',
+    '# tsplay = jinja',
+    '# tspaly: javascript',
+    '# tsplay: javscript',
+    '# tsplay: js',
+    '# tsplay: jinja2',
+    '# tsplay: python',
+    '# tsplay: "jinja"',
+    '# tsplay: javascript # for the conditions',
+    '## tsplay: jinja',
+    '  # tsplay: javascript',
+    '--- # tsplay: javascript',
+  ])('is refused as %s', async (line) => {
+    const refused = { exitCode: 1, events: [], stderr: expect.stringContaining("write exactly '# tsplay: j") }
+    expect(await play(`${line}\n${playbook('ping: {}')}`)).toMatchObject(refused)
+    expect(
+      await play(playbook('ping: {}'), { files: { 'group_vars/all.yml': `${line}\na: 1\n` } }),
+    ).toMatchObject(refused)
+  })
+
+  it('is no prose, and no text of a value', async () => {
+    const task = 'debug:\n        msg: |\n          # tsplay: javascript'
+    const prose =
+      '# tsplay: runs this daily\n# tsplay apply\n# tsplay jinja support is good\n# display: json\n'
+    expect(await languageOf(prose + playbook(...probe, task))).toBe('jinja')
+  })
+
+  it('is refused if another file of the role has the other one', async () => {
+    const files = {
+      'roles/r/tasks/main.yml': `# tsplay: jinja\n${list(probe)}`,
+      'roles/r/vars/main.yml': '# tsplay: javascript\na: 1\n',
+    }
+    const ran = await play(playbook('import_role: { name: r }'), { files })
+    expect(ran).toMatchObject({ exitCode: 1, stderr: expect.stringContaining('this line contradicts') })
+  })
 })
 
 describe('a template', () => {

@@ -54,7 +54,7 @@ it.each([
   ['{{ x | }}', 'play.yaml:3:35: error: expected a name, not the end of the tag'],
   [
     '{{ x }}" }, name: "<%= x %>", vars: { x: "a',
-    'error: this playbook or role mixes two languages: {{ … }} is Jinja, other parts are JavaScript',
+    "error: this value reads the variable 'x' in <% %>, but is Jinja",
   ],
 ])('reports %s before the run', async (text, message) => {
   const ran = await play(`- hosts: web\n  gather_facts: false\n  tasks: [{ debug: { msg: "${text}" } }]\n`)
@@ -373,11 +373,12 @@ describe('a playbook with the syntax of both languages', () => {
       `${marker}\n- hosts: web\n  gather_facts: false\n  tasks:\n    - ${module}: { msg: "<%= 1 + 1 %>" }\n    - debug: { msg: "${other}" }\n`,
     )
 
-  it.each([
-    ['debug', '{{ 3 }}', 'h1: <%= 1 + 1 %>'],
-    ['ansible.builtin.debug', '3', 'h1: 2'],
-  ])('chooses a language for %s and %s', async (module, other, shown) => {
-    expect(await run('', module, other)).toMatchObject({ stderr: '', messages: [shown, 'h1: 3'] })
+  it('is text beside {{ }}, and refused beside ansible.builtin alone', async () => {
+    expect(await run('', 'debug', '{{ 3 }}')).toMatchObject({
+      stderr: '',
+      messages: ['h1: <%= 1 + 1 %>', 'h1: 3'],
+    })
+    expect(await run('', 'ansible.builtin.debug', '3')).toMatchObject({ exitCode: 1, messages: [] })
   })
 
   it.each([
@@ -388,13 +389,13 @@ describe('a playbook with the syntax of both languages', () => {
     expect(ran).toMatchObject({ stderr: '', messages: [shown, 'h1: 3'] })
   })
 
-  it('warns about a <% %> tag in the variables of an Ansible project', async () => {
+  it('refuses a <% %> tag in the variables of an Ansible project', async () => {
     const files = { 'group_vars/all.yml': 'line: <%= 1 %>\n' }
     const ran = await play(
       '- { hosts: web, gather_facts: false, tasks: [{ debug: { msg: "{{ line }}" } }] }',
       { files },
     )
-    expect(ran.stderr).toContain('<% %> in line is evaluated as JavaScript')
+    expect(ran.stderr).toContain('error: <% %> in line is evaluated as JavaScript')
   })
 })
 

@@ -11,7 +11,14 @@ export type Names = Readonly<Record<string, string>>
 /** Loads an include at run time. Errors are thrown so that they fail the including task. @throws InputError */
 export function readLate(reader: Reader, read: (reader: Reader) => Included): Included {
   const found: Diagnostic[] = []
-  const included = read({ ...reader, roles: new Map(), report: (diagnostic) => found.push(diagnostic) })
+  const late: Reader = {
+    ...reader,
+    roles: new Map(),
+    textTags: [],
+    report: (diagnostic) => found.push(diagnostic),
+  }
+  const included = read(late)
+  reader.checkLate?.(included, late)
   const errors = found.filter((diagnostic) => diagnostic.severity !== 'warning')
   if (errors.length > 0) throw new InputError(errors)
   return included

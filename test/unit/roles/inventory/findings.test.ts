@@ -108,21 +108,18 @@ it('names near misses, internal variables and settings of the other distribution
   expectAtLines([
     [
       'node_labels: {}',
-      "error: nothing uses the variable 'node_labels' (did you mean 'cluster_node_labels'?)",
+      "error: nothing uses the variable 'node_labels' (did you mean 'cluster_node_labels'?",
     ],
     [
       'kube_taints: []',
-      "error: nothing uses the variable 'kube_taints' (did you mean 'cluster_node_taints'?)",
+      "error: nothing uses the variable 'kube_taints' (did you mean 'cluster_node_taints'?",
     ],
     [
       'k3s_extra_server_args: a',
       "error: nothing uses the variable 'k3s_extra_server_args' (did you mean 'extra_",
     ],
     ['k3s_versoin: a', "error: nothing uses the variable 'k3s_versoin'"],
-    [
-      'k3s_rest_keep: []',
-      "error: nothing uses the variable 'k3s_rest_keep' (did you mean 'k3s_reset_keep'?)",
-    ],
+    ['k3s_rest_keep: []', "error: nothing uses the variable 'k3s_rest_keep' (did you mean 'k3s_reset_keep'?"],
     [
       'k3s_disabled: [traefik]',
       "error: 'k3s_disabled' is an internal variable, which the inventory cannot set (did",
@@ -132,16 +129,16 @@ it('names near misses, internal variables and settings of the other distribution
   ]))
 
 it("leaves the user's own variables alone", () => {
-  const own = ['distribution: debian', 'backup: { to: nas }', 'force: 3', 'state: up', 'cluster_name: a']
+  const own = ['distribution: debian', 'backup: { to: nas }', 'force: 3', 'state: up', 'site_name: a']
   const read = [
     'k3s_labels: { a: b }',
     'cluster_node_labels: "{{ k3s_labels }}"',
     'cilium_tag: a',
     'b: "{{ cilium_tag | default(1) }}"',
   ]
-  const others = 'web: { hosts: { w1: { k3s_files: 3 } } }\nworkers: { hosts: { w2: } }\n'
+  const others = 'web: { hosts: { w1: { k3s_files: 3, cluster_name: a } } }\nworkers: { hosts: { w2: } }\n'
   expect(
-    findings(cluster(...own, ...read, 'k3s_server: s1', 'server_config_yaml: {}', 'k3s_notes: a') + others),
+    findings(cluster(...own, ...read, 'k3s_server: s1', 'server_config_yaml: {}', 'notes: a') + others),
   ).toEqual([])
 })
 

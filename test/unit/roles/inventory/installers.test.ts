@@ -32,6 +32,14 @@ it('names a variable only if its value asks for something else', () => {
   ])
 })
 
+it('does not advise to delete a variable that another one reads', () => {
+  const lines = ['apiserver_endpoint: 192.0.2.9', 'extra_server_args: --tls-san {{ apiserver_endpoint }}']
+  const [found, ...more] = findings(cluster(...lines))
+  expect([found, more]).toEqual([expect.stringContaining('read apiserver_endpoint: keep that'), []])
+  expect(found).not.toMatch(/delete/i)
+  expect(findings(cluster(...lines, 'tsplay_own_names: [apiserver_endpoint]'))).toEqual([])
+})
+
 describe('kubespray', () => {
   const translate = (vars: Record<string, unknown>) =>
     kubeadmFromKubespray({ groups: { kube_control_plane: ['n1'] }, hostvars: { n1: vars } })
