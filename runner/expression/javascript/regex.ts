@@ -1,5 +1,5 @@
 /**
- * Compiles a regular expression of tsplay's own language. The syntax is JavaScript's, plus Python's leading `(?i)`,
+ * Compiles a regular expression of a file in JavaScript. The syntax is the native one, plus Python's leading `(?i)`,
  * `(?P<name>…)`, `\A` and `\Z`.
  * @param flags any of `m`, `s`, `g` (all matches) and `y` (match at the start)
  * @throws SyntaxError if the expression is invalid
@@ -24,7 +24,7 @@ export function expressionOf(text: string, flags = ''): RegExp {
   }
 }
 
-/** Expands `\1`, `\g<1>`, `\g<name>`, `\n` and `\t` in a replacement of tsplay's own language. */
+/** Expands `\1`, `\g<1>`, `\g<name>`, `\n` and `\t` in a replacement, for files in JavaScript. */
 export function expandMatch(template: string, match: RegExpMatchArray): string {
   return template.replace(
     /\\(?:(\d{1,2})|g<(\w+)>|([nt\\]))/g,

@@ -25,7 +25,7 @@ import { tarOf } from './sync/tar.js'
 
 const keepsOwner = always(
   false,
-  'omit it; in tsplay’s own language, files belong to the user that the task runs as',
+  'omit it; in JavaScript, files belong to the user that the task runs as',
 ).describe(
   'Only `false`. Without it, a task in Jinja that runs as root gives pushed files the owner or group of their source.',
 )

@@ -1,5 +1,5 @@
 /**
- * The engine sets this key in the arguments of a task in Jinja. Modules read it where Ansible and tsplay's own language give
+ * The engine sets this key in the arguments of a task in Jinja. Modules read it where Ansible and JavaScript give
  * the same arguments different meanings. It is a symbol, so a spread copies it and no output shows it.
  */
 const ansibleTask = Symbol.for('tsplay.ansibleTask')

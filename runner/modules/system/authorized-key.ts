@@ -189,7 +189,7 @@ export const authorizedKey = editsSharedFile({
     if (requires?.length) throw new ModuleFailure(`the user ${args.user} does not exist`)
     const make = args.manage_dir ? 'yes' : 'no'
     const { user, path = '' } = args
-    // In tsplay's own language, an existing directory of `path` stays as it is, because users may share it.
+    // In JavaScript, an existing directory of `path` stays as it is, because users may share it.
     const own = yesNo(args.manage_dir && (path === '' || isAnsibleTask(args)))
     const content = encodeText(data.body)
     await mustRun(

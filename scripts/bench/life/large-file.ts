@@ -26,7 +26,7 @@ export const copyWithTsplay = (site: Site, checkout: string): Promise<Sample> =>
   withLargeFile(site, (src) => {
     const playbook = join(site.lab.dir, 'copy.yaml')
     const hosts = targetsOf(site).map(({ name }) => name)
-    // `sha256` is the default in tsplay's own language, which this file does not show.
+    // `sha256` is the default in JavaScript, which this file does not show.
     const copy = { src, dest, checksum_algorithm: 'sha256' }
     writeFileSync(playbook, JSON.stringify([{ hosts, gather_facts: false, tasks: [{ copy }] }]))
     return tsplay(checkout, site.inventory, [playbook])

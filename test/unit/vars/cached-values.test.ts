@@ -120,7 +120,7 @@ describe('variables in a run', () => {
     expect(messages).toEqual(['h1: 1'])
   })
 
-  it.each(['facts', 'groups'])('set_fact in tsplay’s own language refuses the name %s', async (name) => {
+  it.each(['facts', 'groups'])('set_fact in JavaScript refuses the name %s', async (name) => {
     const { exitCode, stderr } = await play(`# tsplay: javascript
 - hosts: h1
   tasks:

@@ -1,4 +1,4 @@
-/** The umask that tsplay's own language assumes on every host. */
+/** The umask that tasks in JavaScript assume on every host. */
 export const usualUmask = '022'
 
 /**

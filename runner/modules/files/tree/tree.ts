@@ -170,7 +170,7 @@ export interface TreeArgs extends WantedAttributes {
   readonly validate?: string | undefined
 }
 
-/** Plans copying the tree. In tsplay's own language, existing directories keep their owner and mode. */
+/** Plans copying the tree. In JavaScript, existing directories keep their owner and mode. */
 export function planTree(
   args: TreeArgs,
   tree: WantedTree,

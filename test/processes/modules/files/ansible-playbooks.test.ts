@@ -38,7 +38,7 @@ test.each(readdirSync(playbooks).filter((name) => name.endsWith('.yaml')))('%s p
   expect(trace.at(-1)).toMatch(/^assert.*: ok$/)
 })
 
-test('tasks in tsplay’s own language ignore the umask and read regular expressions of JavaScript', async () => {
+test('tasks in JavaScript ignore the umask and use its regular expressions', async () => {
   useStrictUmask()
   const dir = temporaryFolder()
   const { messages } = await play(`- hosts: web
@@ -53,7 +53,7 @@ test('tasks in tsplay’s own language ignore the umask and read regular express
   expect(['new', 'new/file'].map((path) => statSync(join(dir, path)).mode & 0o777)).toEqual([0o755, 0o644])
 })
 
-test('tasks in tsplay’s own language keep CRLF, and fetch private files', async () => {
+test('tasks in JavaScript keep CRLF, and fetch private files', async () => {
   const dir = temporaryFolder()
   writeFileSync(join(dir, 'file'), 'a\r\nb')
   await play(`# tsplay: javascript
@@ -82,7 +82,7 @@ test('a hard link with attributes in Jinja refuses to replace a link to another 
   expect(trace.slice(1)).toEqual([expect.stringMatching(/^follow h1: failed/), 'replace h1: changed'])
 })
 
-test('check_mode: true in tsplay’s own language leaves no task of a real run unknown', async () => {
+test('check_mode: true in JavaScript leaves no task of a real run unknown', async () => {
   const { trace } = await play(`# tsplay: javascript
 - hosts: web
   gather_facts: false

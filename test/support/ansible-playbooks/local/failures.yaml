@@ -1,4 +1,4 @@
-# Tasks that fail in Ansible, although tsplay's own language accepts them.
+# Tasks that fail in Ansible, although JavaScript accepts them.
 - hosts: all
   gather_facts: false
   tasks:
