@@ -269,10 +269,16 @@ function loadWithLibrary(options: LoadOptions, library: Library, root?: string):
   if (hasInventory) runChecks(plan, reader, outline, found)
   const sources = playbooks.flatMap(({ path }) => files.read(path) ?? [])
   const layers = [...inventoryLayers(inventory), ...plays.flatMap((play) => play.layers)]
+  const ofHosts = plays.flatMap((play) => play.varsFilesOfHosts.flatMap(({ possible }) => possible))
   const prompted = plays.flatMap(({ prompts }) => prompts.map(({ name }) => name))
   for (const name of prompted) reader.definedNames.add(name)
-  checkTextTags(plays.flatMap(allTasks), [extraVars, ...layers], dirname(playbooks[0]?.path ?? '.'), reader)
-  checkVariableTags(sources, layers, outline.userReads, reader)
+  checkTextTags(
+    plays.flatMap(allTasks),
+    [extraVars, ...layers, ...ofHosts],
+    dirname(playbooks[0]?.path ?? '.'),
+    reader,
+  )
+  checkVariableTags(sources, [...layers, ...ofHosts], outline.userReads, reader)
   stopCaching()
   const diagnostics = plan.configures ? found.map((one) => strictly(one, inventoryProblems.has(one))) : found
   const errors = diagnostics.filter((diagnostic) => diagnostic.severity !== 'warning')

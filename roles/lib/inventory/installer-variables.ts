@@ -105,6 +105,10 @@ export const otherInstallers: ReadonlyMap<string, Unsupported> = new Map([
     'k3s_use_experimental=true|false k3s_use_unsupported_config=true|false k3s_install_hard_links=true|false k3s_become=true',
     'nothing: tsplay needs no such switch',
   ),
+  ...entries(
+    'k3s_wait_ready=true|false k3s_server_wait_etcd_voters=true|false',
+    'nothing: tsplay always waits for its nodes',
+  ),
   ...entries('copy_kubeconfig', 'kubeconfig, the path of a file on your machine'),
 ])
 

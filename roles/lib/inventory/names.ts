@@ -50,7 +50,7 @@ export function sharedFindings(cluster: Cluster): Finding[] {
 
 /** The prefixes of the settings: `cluster_`, and the names of the shipped roles. */
 const settingPrefix =
-  /^(k3s|kube|kubeadm|cluster|firewall|node_prep|preflight|api_vip|cgroup_driver|container_runtime|conformance|tsplay)_/i
+  /^(k3s|kube|kubeadm|cluster|firewall|node_prep|preflight|api_vip|cgroup_driver|container_runtime|conformance)_/i
 
 /** The variables of public firewall roles, such as those of geerlingguy, robertdebock, mikegleasonjr and linux-system-roles. */
 const ofFirewallRoles = new RegExp(
@@ -69,7 +69,7 @@ interface NameProblem {
 /** @param reachesCluster whether a host of the cluster gets the variable. Other hosts may use our prefixes as they like */
 function problemOf(name: string, reachesCluster: boolean, cluster: Cluster): NameProblem | undefined {
   const { run, documented } = cluster
-  const isKnown = documented.has(name) || name.startsWith('ansible_') || name === 'tsplay_own_names'
+  const isKnown = documented.has(name) || name.startsWith('ansible_')
   if (isKnown || run.ownNames.has(name) || isInstallerVariable(name, cluster) || sharedSetting(name, cluster))
     return undefined
   const meant = nearMiss(name, cluster)

@@ -9,6 +9,7 @@ import { inventoryLayers } from '../check/inventory.js'
 import type { Reader } from './context.js'
 import { checkLanguageLines } from './language/line.js'
 import { type Sign, signsIn } from './language/signs.js'
+import type { TextTag } from './language/text-tags.js'
 
 const yamlFolders = ['tasks', 'handlers', 'defaults', 'vars', 'meta']
 
@@ -17,6 +18,7 @@ const filesWithoutSign = new WeakSet<SourceFile>()
 /** Whether no expression shows the language of a file. Below a caller with a sign of Jinja, Ansible's meaning is certain. */
 export const lacksSign = (file: SourceFile): boolean => filesWithoutSign.has(file)
 
+const textTags = new WeakMap<SourceFile, TextTag[]>()
 const guessedJinja = new WeakSet<SourceFile>()
 
 /** Whether a file is Jinja, and no `# tsplay:` line has said so. */
@@ -36,10 +38,15 @@ export function detectRoleLanguage(path: string, reader: Reader, caller: SourceF
   const sources = yamlFolders
     .flatMap((folder) => filesIn(resolve(path, folder), files).filter(isYaml))
     .flatMap((source) => readIfText(source, files))
+  checkLanguageLines(sources, reader.report)
   const templates = filesIn(resolve(path, 'templates'), files)
   const jinjaTemplate = templates.find((name) => name.endsWith('.j2'))
   if (!sources.some(isJinja) && !choosesJinja(sources, caller, reader, jinjaTemplate)) return false
-  for (const file of sources) markJinja(file)
+  for (const file of sources) useAsJinja(file, reader)
+  // `include_vars` may choose among these files during the run.
+  if (sources.some((file) => textTags.has(file)))
+    for (const node of sources.map((file) => parseYaml(file, () => undefined)))
+      if (node?.kind === 'mapping') for (const { key } of node.entries) reader.definedNames.add(key)
   for (const file of templates.flatMap((each) => readIfText(each, files)))
     if (!file.path.endsWith('.ejs') || findJinja(file.text)) markJinja(file)
   return true
@@ -47,8 +54,15 @@ export function detectRoleLanguage(path: string, reader: Reader, caller: SourceF
 
 /** Chooses the language of a playbook, or of a task file outside a role's directories, and marks the file. */
 export function detectFileLanguage(file: SourceFile, reader: Reader, caller?: SourceFile): void {
-  if (isShipped(file.path, reader) || isJinja(file)) return
-  if (choosesJinja([file], caller, reader)) markJinja(file)
+  if (isShipped(file.path, reader)) return
+  checkLanguageLines([file], reader.report)
+  if (isJinja(file) || choosesJinja([file], caller, reader)) useAsJinja(file, reader)
+}
+
+/** Marks a file, and has its tags checked. That happens at each use, because each host reads a refused include again. */
+export function useAsJinja(file: SourceFile, reader: Reader): void {
+  markJinja(file)
+  for (const tag of textTags.get(file) ?? []) reader.textTags.push(tag)
 }
 
 /**
@@ -61,7 +75,6 @@ function choosesJinja(
   reader: Reader,
   jinjaTemplate?: string,
 ): boolean {
-  checkLanguageLines(sources, reader.report)
   const marked = sources.map(markedLanguage).find(Boolean)
   if (marked) return marked === 'jinja'
   const refuse = (message: string, span: Span): false => {
@@ -88,7 +101,7 @@ function choosesJinja(
     )
   if (jinja) {
     for (const [sign, span, text] of signs)
-      if (sign === 'javascript text') reader.textTags.push({ text, span })
+      if (sign === 'javascript text') textTags.getOrInsert(span.file, []).push({ text, span })
     for (const file of sources) guessedJinja.add(file)
     return true
   }

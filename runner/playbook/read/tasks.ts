@@ -1,7 +1,7 @@
 import { dirname } from 'node:path'
 import type { Report } from '../../errors.js'
 import type { Compiled } from '../../expression/compiled.js'
-import { markJinja, mayBeAnsible } from '../../expression/language.js'
+import { mayBeAnsible } from '../../expression/language.js'
 import { addHostModule } from '../../modules/control/add-host.js'
 import type { Span } from '../../source.js'
 import { reportingMemo } from '../../syntax/memo.js'
@@ -26,7 +26,7 @@ import {
 import { includedNames } from './include-vars.js'
 import { extendContext, inheritKeywords } from './inherit.js'
 import { supported } from './keywords.js'
-import { detectFileLanguage, isShipped } from './language.js'
+import { detectFileLanguage, isShipped, useAsJinja } from './language.js'
 import { readLoop, readLoopControl } from './loop.js'
 import { checkFunctions, deferMissing, lenientReader, withShortLoopNames } from './missing.js'
 import { withPython } from './python.js'
@@ -66,7 +66,7 @@ export function readTaskFile(path: string, span: Span, context: ParseContext, re
     path.startsWith(`${context.role?.path}/${folder}/`),
   )
   if (!isRoleFile) detectFileLanguage(file, reader, span.file)
-  else if (context.role!.dialect.hasJinjaSyntax) markJinja(file)
+  else if (context.role!.dialect.hasJinjaSyntax) useAsJinja(file, reader)
   const node = parseYaml(file, reader.report)
   return node
     ? readTasks(node, extendContext(context, { dir: dirname(path), chain: [...context.chain, path] }), reader)

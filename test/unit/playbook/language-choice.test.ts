@@ -168,6 +168,11 @@ describe('a tag beside certain Jinja', () => {
       'roles/r/defaults/main.yml': 'a: 1\nb: <%= a %>\n',
     }
     await expectRefusal(playbook('import_role: { name: r }'), reads, { files: role })
+    const later = {
+      'roles/r/tasks/main.yml': list(['include_vars: "{{ greeting }}.yml"', message('<%= a %>')]),
+      'roles/r/vars/hello.yml': 'a: 1\n',
+    }
+    await expectRefusal(playbook('import_role: { name: r }'), reads, { files: later })
   })
 
   it('does not take a variable with the name of a fact as certain', async () => {
@@ -182,7 +187,10 @@ describe('a tag beside certain Jinja', () => {
     'template: { src: "{{ greeting }}.conf", dest: "{{ playbook_dir }}/out" }',
   ])('fails a task whose file is only known during the run: %s', async (task) => {
     const files = { 'hello.yml': list([jinja, message('<%= state %>')]), 'hello.conf': '<%= state %>' }
-    const ran = await play(playbook(task), { files })
+    const ran = await play(playbook(task).replace('hosts: web', 'hosts: all\n  strategy: free'), {
+      files,
+      hosts: 2,
+    })
     expect(ran).toMatchObject({ exitCode: 2, messages: [], stdout: expect.stringMatching(reads) })
   })
 

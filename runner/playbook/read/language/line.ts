@@ -5,7 +5,8 @@ import type { Node } from '../../../syntax/node.js'
 import { parseYaml } from '../../../syntax/yaml.js'
 
 /** A comment that begins with a word, and perhaps names a language. */
-const comment = /#[# \t]*([a-z-]{5,8})[ \t]*([:=]|[ \t])[ \t]*(?:lang(?:uage)?[ \t:=]+)?['"]?(\w+)['"]?(.*)/gi
+const comment =
+  /#[# \t]{0,20}([a-z-]{5,8})[ \t]{0,20}([:=]|[ \t])[ \t]*(?:lang(?:uage)?[ \t:=]+)?['"]?(\w+)['"]?(.*)/gi
 
 const otherNames = new Map([
   ...['js', 'ejs', 'ts', 'typescript'].map((name) => [name, 'javascript'] as const),

@@ -61,14 +61,14 @@ describe('a name that something reads', () => {
     expect(findings(cluster(...lines(names), ...readers), { files })).toEqual([])
   })
 
-  it('passes if it belongs to a public firewall role, or to another command', () => {
+  it('passes if it belongs to a public firewall role, to k3s-ansible, or to another command', () => {
     const names = [
       'firewall_allowed_tcp_ports',
       'firewall_state',
       'firewall_services',
       'firewall_v4_host_rules',
     ]
-    const inventory = cluster(...lines(names), 'cluster_force_drain: false')
+    const inventory = cluster(...lines(names), 'cluster_force_drain: false', 'k3s_wait_ready: false')
     expect(findings(inventory, { playbook: 'addons.yaml' })).toEqual([])
     expect(findings(inventory, { playbook: 'status.yaml' })).toEqual([])
   })
