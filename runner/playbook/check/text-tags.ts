@@ -1,8 +1,9 @@
 import { findJinja } from '../../expression/jinja/find.js'
-import { isJinja, languageHint, markedLanguage } from '../../expression/language.js'
+import { languageHint, markedLanguage } from '../../expression/language.js'
 import type { SourceFile } from '../../source.js'
 import type { Layer } from '../../vars/layers.js'
 import { magicNames } from '../../vars/magic.js'
+import { dialectOf } from '../dialect.js'
 import { layersOfTasks, type Task } from '../plays.js'
 import type { Reader } from '../read/context.js'
 import { checkLanguageLines } from '../read/language/line.js'
@@ -54,14 +55,16 @@ export function checkVariableTags(
   reader: Reader,
 ): void {
   const { report, definedNames } = reader
-  const areAnsible = playbooks.every((file) => isJinja(file) && /\{\{|ansible\.builtin\./.test(file.text))
+  const areAnsible = playbooks.every(
+    (file) => dialectOf({ file }).hasJinjaSyntax && /\{\{|ansible\.builtin\./.test(file.text),
+  )
   const sources = new Set<SourceFile>()
   for (const [name, { value, origin }] of [...new Set(layers)].flatMap(({ vars }) => [...vars])) {
     const { span } = origin
     if (!span || isShipped(span.file.path, reader)) continue
     sources.add(span.file)
     const texts = textsIn(value.written).filter((text) => text.includes('<%'))
-    if (texts.length === 0 || isJinja(span.file) || markedLanguage(span.file)) continue
+    if (texts.length === 0 || dialectOf(span).hasJinjaSyntax || markedLanguage(span.file)) continue
     const mixed = texts
       .filter((text) => findJinja(text))
       .flatMap(
