@@ -73,9 +73,10 @@ describe.each(availableShells)('an async job under $name', ({ argv, env }) => {
     const host = localHost(argv, { ...env, HOME: home })
     const folder = await startJob(host, 'j1', { body: 'sleep 5' }, metadata)
     const supervisorPid = readFileSync(join(folder, 'keeper'), 'utf8').trim()
-    execFileSync('kill', ['-KILL', '--', `-${supervisorPid}`])
+    // The process group exists only once setsid has started.
+    await expect.poll(() => process.kill(-Number(supervisorPid), 'SIGKILL')).toBe(true)
+    await expect.poll(async () => (await queryJob(host, 'j1')).state).toBe('lost')
     const report = await queryJob(host, 'j1')
-    expect(report.state).toBe('lost')
     expect(() => jobFields('j1', report)).toThrow('is gone')
   })
 })
