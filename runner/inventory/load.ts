@@ -234,7 +234,7 @@ function readYamlFile(file: SourceFile, draft: Draft, options: InventoryOptions)
  * errors be reported in terms of the right format.
  */
 function isIni({ path, text }: SourceFile): boolean {
-  const first = text.split('\n').find((line) => /^\s*[^#;\s]/.test(line)) ?? ''
+  const first = /^[^\S\r\n]*[^#;\s][^\n]*/m.exec(text)?.[0] ?? ''
   const ending = extname(path)
   if (/^\.(?:ya?ml|json)$/.test(ending))
     return /^\[[\w.-]+(?::(?:vars|children))?\]\s*(?:[#;].*)?$/.test(first)

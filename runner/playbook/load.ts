@@ -156,7 +156,7 @@ export function loadPlan(given: PlanOptions): LoadedPlan {
     if (!loaded.warnings.some(({ code }) => code === 'unused-variable' || code === 'bad-argument'))
       return loaded
   } catch (error) {
-    if (!(error instanceof InputError)) throw error
+    if (!(error instanceof InputError) || error.diagnostics.some(isAboutSize)) throw error
   }
   // The problem may be caused by a deferred include, so load everything to be sure.
   return loadWithLibrary(options, library)
@@ -232,6 +232,9 @@ function loadWithLibrary(options: LoadOptions, library: Library, root?: string):
     plugins: options.python.inventory,
     playbookDir: playbooks[0] && dirname(playbooks[0].path),
   })
+  // Checking the hosts that were read so far would take minutes.
+  const tooLarge = [...inventoryProblems].find(isAboutSize)
+  if (tooLarge) throw new InputError([tooLarge])
   const deferral: Deferral | undefined =
     root === undefined
       ? undefined
@@ -291,6 +294,9 @@ function loadWithLibrary(options: LoadOptions, library: Library, root?: string):
     isWholeFloat(one) && (dialectOf(one.span).keepsFloats || (allKeepFloats && inventoryProblems.has(one)))
   return { plan, warnings: found.filter((one) => !isHarmless(one)) }
 }
+
+const isAboutSize = ({ message }: Diagnostic): boolean =>
+  /^this is too long: |more than \d+ hosts in all$/.test(message)
 
 /** Whether the diagnostic is about a float such as `8.0`, which Jinja prints unchanged. */
 const isWholeFloat = ({ code, span }: Diagnostic): boolean =>
