@@ -129,7 +129,7 @@ function readHostList(source: string, draft: Draft, report: Report): void {
     next += piece.length + 1
     if (item === '') continue
     try {
-      const { names, port } = readHostKey(item)
+      const { names, port } = readHostKey(item, draft.ranges)
       for (const name of names) {
         const { vars } = addHost(draft, 'ungrouped', name)
         if (port !== undefined) vars.set('ansible_port', portVariable(port, span))
@@ -234,7 +234,7 @@ function readYamlFile(file: SourceFile, draft: Draft, options: InventoryOptions)
  * errors be reported in terms of the right format.
  */
 function isIni({ path, text }: SourceFile): boolean {
-  const first = text.split('\n').find((line) => /^\s*[^#;\s]/.test(line)) ?? ''
+  const first = /^[^\S\r\n]*[^#;\s][^\n]*/m.exec(text)?.[0] ?? ''
   const ending = extname(path)
   if (/^\.(?:ya?ml|json)$/.test(ending))
     return /^\[[\w.-]+(?::(?:vars|children))?\]\s*(?:[#;].*)?$/.test(first)

@@ -13,17 +13,19 @@ import type { Files } from '../syntax/files.js'
 import { extraLayer } from '../vars/extra.js'
 import type { Layer } from '../vars/layers.js'
 import { checkRoleCopy } from './check/copies.js'
-import { checkPlan } from './check/index.js'
+import { allTasks, checkPlan, tasksOf } from './check/index.js'
 import { inventoryLayers } from './check/inventory.js'
 import { runChecks } from './check/role-checks.js'
+import { outlineOf } from './check/run-outline.js'
 import { strictly } from './check/strict.js'
+import { checkTextTags, checkVariableTags } from './check/text-tags.js'
 import { checkVarsOfFirstPlaybook, checkVarsOfProject } from './check/unread-vars.js'
 import { dialectOf } from './dialect.js'
 import type { Plan, PlayDefaults } from './plays.js'
 import type { Deferral, Reader } from './read/context.js'
 import { summarized } from './read/deferred/shipped-includes.js'
 import { readDirective } from './read/include/include.js'
-import { checkVariableTags, isShipped } from './read/language.js'
+import { isShipped } from './read/language.js'
 import { readEntryPoint } from './read/playbook.js'
 import { playbookFiles } from './read/role/find.js'
 import { withVarsDirs, withVarsOfPlays } from './vars-directories.js'
@@ -154,7 +156,7 @@ export function loadPlan(given: PlanOptions): LoadedPlan {
     if (!loaded.warnings.some(({ code }) => code === 'unused-variable' || code === 'bad-argument'))
       return loaded
   } catch (error) {
-    if (!(error instanceof InputError)) throw error
+    if (!(error instanceof InputError) || error.diagnostics.some(isAboutSize)) throw error
   }
   // The problem may be caused by a deferred include, so load everything to be sure.
   return loadWithLibrary(options, library)
@@ -183,6 +185,7 @@ function loadWithLibrary(options: LoadOptions, library: Library, root?: string):
   const reader: Reader = {
     files,
     report,
+    cwd: options.cwd,
     extraVars,
     rolePaths: [
       ...(options.rolePaths ?? []),
@@ -197,6 +200,10 @@ function loadWithLibrary(options: LoadOptions, library: Library, root?: string):
     usedRoles: new Set(),
     checks: new Map(),
     headers: [],
+    textTags: [],
+    definedNames: new Set(),
+    checkLate: ({ children, exposes }, late) =>
+      checkTextTags(children.flatMap(tasksOf), exposes, dirname(playbooks[0]!.path), late),
     playDefaults: options.playDefaults,
     readDirective,
     nextId: () => ++id,
@@ -225,6 +232,9 @@ function loadWithLibrary(options: LoadOptions, library: Library, root?: string):
     plugins: options.python.inventory,
     playbookDir: playbooks[0] && dirname(playbooks[0].path),
   })
+  // Checking the hosts that were read so far would take minutes.
+  const tooLarge = [...inventoryProblems].find(isAboutSize)
+  if (tooLarge) throw new InputError([tooLarge])
   const deferral: Deferral | undefined =
     root === undefined
       ? undefined
@@ -258,10 +268,20 @@ function loadWithLibrary(options: LoadOptions, library: Library, root?: string):
   const used = checkPlan(plan, { ...options, playbookOptions, files, hasInventory, report })
   if (playbooks[0]) checkVarsOfFirstPlaybook(plan, dirname(playbooks[0].path), options.cwd, reader)
   if (hasInventory && areShipped(options)) checkVarsOfProject(plan, used, options.cwd, reader)
-  if (hasInventory) runChecks(plan, reader, used, found)
+  const outline = outlineOf(plan, reader, used)
+  if (hasInventory) runChecks(plan, reader, outline, found)
   const sources = playbooks.flatMap(({ path }) => files.read(path) ?? [])
   const layers = [...inventoryLayers(inventory), ...plays.flatMap((play) => play.layers)]
-  checkVariableTags(sources, layers, report)
+  const ofHosts = plays.flatMap((play) => play.varsFilesOfHosts.flatMap(({ possible }) => possible))
+  const prompted = plays.flatMap(({ prompts }) => prompts.map(({ name }) => name))
+  for (const name of prompted) reader.definedNames.add(name)
+  checkTextTags(
+    plays.flatMap(allTasks),
+    [extraVars, ...layers, ...ofHosts],
+    dirname(playbooks[0]?.path ?? '.'),
+    reader,
+  )
+  checkVariableTags(sources, [...layers, ...ofHosts], outline.userReads, reader)
   stopCaching()
   const diagnostics = plan.configures ? found.map((one) => strictly(one, inventoryProblems.has(one))) : found
   const errors = diagnostics.filter((diagnostic) => diagnostic.severity !== 'warning')
@@ -274,6 +294,9 @@ function loadWithLibrary(options: LoadOptions, library: Library, root?: string):
     isWholeFloat(one) && (dialectOf(one.span).keepsFloats || (allKeepFloats && inventoryProblems.has(one)))
   return { plan, warnings: found.filter((one) => !isHarmless(one)) }
 }
+
+const isAboutSize = ({ message }: Diagnostic): boolean =>
+  /^this is too long: |more than \d+ hosts in all$/.test(message)
 
 /** Whether the diagnostic is about a float such as `8.0`, which Jinja prints unchanged. */
 const isWholeFloat = ({ code, span }: Diagnostic): boolean =>

@@ -24,9 +24,11 @@ function useStrictUmask(): void {
   onTestFinished(() => void process.umask(before))
 }
 
-/** Each playbook asserts its own results, and passes with ansible-playbook 2.19. */
+/** Each playbook asserts its own results, and passes with ansible-playbook 2.19. `# Needs:` lists its programs. */
 test.each(readdirSync(playbooks).filter((name) => name.endsWith('.yaml')))('%s passes', async (name) => {
-  if (readFileSync(join(playbooks, name), 'utf8').includes('{{ url }}')) needsTools('curl')
+  needsTools(
+    ...(/^# Needs: (.*)$/m.exec(readFileSync(join(playbooks, name), 'utf8'))?.[1]?.split(', ') ?? []),
+  )
   useStrictUmask()
   const variables = `dir=${temporaryFolder()} url=http://127.0.0.1:${(web.address() as AddressInfo).port}`
   const args = ['-i', 'node,', '-c', 'local', '-e', variables, join(playbooks, name)]
@@ -36,7 +38,7 @@ test.each(readdirSync(playbooks).filter((name) => name.endsWith('.yaml')))('%s p
   expect(trace.at(-1)).toMatch(/^assert.*: ok$/)
 })
 
-test('tasks in tsplay’s own language ignore the umask and read regular expressions of JavaScript', async () => {
+test('tasks in JavaScript ignore the umask and use its regular expressions', async () => {
   useStrictUmask()
   const dir = temporaryFolder()
   const { messages } = await play(`- hosts: web
@@ -51,7 +53,7 @@ test('tasks in tsplay’s own language ignore the umask and read regular express
   expect(['new', 'new/file'].map((path) => statSync(join(dir, path)).mode & 0o777)).toEqual([0o755, 0o644])
 })
 
-test('tasks in tsplay’s own language keep CRLF, and fetch private files', async () => {
+test('tasks in JavaScript keep CRLF, and fetch private files', async () => {
   const dir = temporaryFolder()
   writeFileSync(join(dir, 'file'), 'a\r\nb')
   await play(`# tsplay: javascript
@@ -80,7 +82,7 @@ test('a hard link with attributes in Jinja refuses to replace a link to another 
   expect(trace.slice(1)).toEqual([expect.stringMatching(/^follow h1: failed/), 'replace h1: changed'])
 })
 
-test('check_mode: true in tsplay’s own language leaves no task of a real run unknown', async () => {
+test('check_mode: true in JavaScript leaves no task of a real run unknown', async () => {
   const { trace } = await play(`# tsplay: javascript
 - hosts: web
   gather_facts: false

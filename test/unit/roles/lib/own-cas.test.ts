@@ -11,6 +11,7 @@ import { kubeCaFilesModule } from '../../../../roles/kube_cluster/library/kube_c
 import type { HostFile, Layout } from '../../../../roles/lib/pki/authorities.js'
 import { checkCaHash, formatToken, parseToken } from '../../../lab/k3s/src/core/tokens.js'
 import { issue, type Pair } from '../../../lab/k3s/src/pki/issue.js'
+import { needsTools } from '../../../support/tools.js'
 
 const tempDir = mkdtempSync(join(tmpdir(), 'tsplay-cas-'))
 afterAll(() => rmSync(tempDir, { recursive: true }))
@@ -176,6 +177,7 @@ it.each<[string, Files, RegExp]>([
 })
 
 it('rejects a chain that exceeds the path length of the root', async () => {
+  needsTools('openssl')
   writeFileSync(join(tempDir, 'root.key'), root.key)
   const limited = (length: number) => {
     const words = `req -x509 -key root.key -subj /CN=root -config /dev/null -addext basicConstraints=critical,CA:true,pathlen:${length}`
