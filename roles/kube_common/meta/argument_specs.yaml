@@ -19,7 +19,7 @@ argument_specs:
       cluster_node_ip: { type: str, description: 'The address of this node for the other nodes. Default: ansible_host, if it is an address of the host; otherwise one that tsplay chooses and shows.' }
       cluster_node_network: { type: str, description: 'The network for all traffic between nodes, such as 10.0.0.0/24. Each new node uses its address there. Two, separated by a comma, for dual stack.' }
       cluster_node_labels: { type: dict, default: {}, description: 'Labels of the node; null removes one. Other labels stay.' }
-      cluster_node_taints: { type: list, elements: str, description: 'The taints of the node, such as key=value:NoSchedule. With this list, cluster.yaml removes all others; tsplay apply removes only those that tsplay has set.' }
+      cluster_node_taints: { type: list, elements: str, description: 'The taints of the node, such as key=value:NoSchedule. tsplay removes only those that it has set.' }
       cluster_zone_label: { type: str, default: topology.kubernetes.io/zone, description: 'The label with the zone of a node. Nodes of two zones are never restarted at once.' }
       cluster_node_zone: { type: str, description: 'For a host: its zone, the value of cluster_zone_label.' }
       cluster_node_region: { type: str, description: 'For a host: its region, the value of the label topology.kubernetes.io/region.' }

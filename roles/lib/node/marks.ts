@@ -45,15 +45,17 @@ function compareLabels({ labels: present = {}, record }: MarkedNode, { labels, p
   }
 }
 
+/** Removes only the taints that the record has. Others may keep pods from a broken node. */
 function compareTaints({ taints: present = [], record }: MarkedNode, { taints, ownTaints, prunes }: Marks) {
   const listed = taints?.map((taint) => taint.replace('=:', ':')) ?? null
   const slots = new Set(listed?.map(slotOf))
   const unlisted = present.filter((taint) => !slots.has(slotOf(taint)))
   const dropped = unlisted.filter((taint) => readRecord(record)?.taints.includes(taint))
   const others = unlisted.filter((taint) => !dropped.includes(taint) && ownTaints[taint] !== false)
-  const left = prunes || listed !== null ? [] : dropped
+  const removes = prunes || listed !== null
+  const left = removes ? [] : dropped
   return {
-    wanted: wantedTaints(prunes ? [...others, ...(listed ?? [])] : listed, ownTaints, present) ?? present,
+    wanted: wantedTaints(removes ? [...others, ...(listed ?? [])] : null, ownTaints, present) ?? present,
     ours: [...(listed ?? []), ...left],
     left: left.map((taint) => `taint ${taint}`),
   }

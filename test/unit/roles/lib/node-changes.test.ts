@@ -34,8 +34,9 @@ describe('kubeMarkChanges', () => {
     [{ labels: { rack: 7 } }, { rack: '7' }, true],
     [{ labels: { pool: null } }, { pool: null }, true],
     [{ labels: {}, taints: ['own:NoExecute', 'gpu=true:NoSchedule'] }, {}, false],
-    [{ labels: {}, taints: ['gpu=true:NoSchedule'] }, {}, true],
-    [{ labels: {}, taints: [] }, {}, true],
+    [{ labels: {}, taints: ['gpu=false:NoSchedule'] }, {}, true],
+    [{ labels: {}, taints: ['gpu=true:NoSchedule'] }, {}, false],
+    [{ labels: {}, taints: [] }, {}, false],
   ])('for %j, changes the labels %j', (wanted, labels, differs) => {
     expect(nodeChanges(gpu, wanted)).toEqual({ labels, schedulable: false, differs })
   })

@@ -75,6 +75,13 @@ describe('labels and taints that left the inventory', () => {
     expect(changes.taints).toEqual(['theirs:NoExecute', 'gpu=false:NoSchedule'])
   })
 
+  it.each([
+    [[], ['theirs:NoExecute']],
+    [['slow:NoSchedule'], ['theirs:NoExecute', 'slow:NoSchedule']],
+  ])('cluster.yaml with the list %j removes only its own taints', (taints, expected) => {
+    expect(markChanges(node, { ...wanted, taints }).taints).toEqual(expected)
+  })
+
   it('a taint with an empty value converges', () => {
     const marks = { ...wanted, taints: ['a=:NoSchedule'] }
     const record = markChanges({}, marks).annotations['tsplay.dev/record']
