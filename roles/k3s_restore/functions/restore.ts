@@ -166,6 +166,14 @@ export const k3sTokenChanges = pure(
   },
 )
 
+/** Returns the warning of a restore that undoes a change of the token, or null. */
+export const k3sTokenRisk = pure(
+  (restored: Text, present: Text): Text =>
+    restored === null || present === null || parseToken(restored).secret === parseToken(present).secret
+      ? null
+      : `the restore makes the token of that time valid again. If it was exposed, run ${commandText('token')} afterwards`,
+)
+
 /** Whether this node must switch to the release that wrote the data. An agent may stay on an older release. */
 export const k3sRestoreSwitches = pure(
   (input: { k3s_restore_release: Text; kube_is_server: boolean; facts: HostFacts }) => {
@@ -210,6 +218,7 @@ export const k3sRestoreReport = pure(
     k3s_restore_release: Text
     k3s_version: Text
     k3s_has_new_servers?: boolean
+    k3s_token_risk?: Text
     /** Whether the restore has left out agents. */
     skips?: boolean
   }) => {
@@ -239,6 +248,7 @@ export const k3sRestoreReport = pure(
               `${input.k3s_server_data_dir}/server/token on ${input.k3s_restore_server}`,
           ]
         : []),
+      ...(input.k3s_token_risk ? [input.k3s_token_risk] : []),
     ]
   },
 )

@@ -68,8 +68,8 @@
 - include_tasks: settings.yaml
   when: backup !== null
 
-- name: Refuse to restore over a working cluster without confirmation
-  kube_refuse: { problems: "<%= kubeOverwriteProblems(k3s_restore_answering, cluster_context, confirm, k3s_restore_time) %>" }
+- name: Refuse to restore over data without confirmation
+  kube_refuse: { problems: "<%= kubeOverwriteProblems(k3s_servers_with_data, cluster_context, confirm, k3s_restore_time) %>" }
   when: "!k3s_restore_resumes && !ansible_check_mode"
   run_once: true
 
@@ -107,7 +107,7 @@
     k3s_restore_started_at: <%= k3s_restore_progress[k3s_restore_server]?.began ?? facts.time.epoch %>
 
 - import_role: { name: kube_plan, tasks_from: make }
-  vars: { kube_request: "<%= kubeRestoreRequest(k3s_restore_servers, kubeInstalled(kube_state, k3s_agents), k3s_restore_time, k3s_new_servers) %>" }
+  vars: { kube_request: "<%= kubeRestoreRequest(k3s_restore_servers, kubeInstalled(kube_state, k3s_agents), k3s_restore_time, k3s_new_servers, k3s_token_risk) %>" }
 
 - name: Prepare the hosts for the new servers
   include_tasks: prepare.yaml

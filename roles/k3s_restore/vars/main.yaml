@@ -1,6 +1,7 @@
 k3s_lost: <%= lost.filter(host => host !== '') %>
 k3s_restore_servers: <%= k3s_servers.filter(host => !k3s_lost.includes(host)) %>
 k3s_restore_answering: <%= kube_answering.filter(host => k3s_restore_servers.includes(host) && ansible_play_hosts_all.includes(host)) %>
+k3s_servers_with_data: <%= k3s_restore_servers.filter(host => hostvars[host].facts.k3s.datastore !== null || k3s_restore_answering.includes(host)) %>
 # The server that the data is restored on. The other servers then join it.
 k3s_restore_server: <%= from ?? k3s_snapshot?.host ?? k3s_restore_servers[0] %>
 k3s_is_restore_server: <%= inventory_hostname === k3s_restore_server %>
@@ -92,6 +93,7 @@ k3s_current_token: <%= k3sPresentToken({ k3s_restore_resumes, hostvars, k3s_rest
 k3s_kept_token: <%= k3s_config_dir %>/.tsplay-restore-token
 k3s_restore_changes_ca: >-
   <%= k3s_restore_token !== null && k3s_current_token !== null && k3s_restore_token.split('::')[0] !== k3s_current_token.split('::')[0] %>
+k3s_token_risk: "<%= from === null ? k3sTokenRisk(k3s_restore_token, k3s_current_token) : null %>"
 k3s_token_changes: <%= k3sTokenChanges({ k3s_restore_token, k3s_current_token, k3s_servers, hostvars }) %>
 # Whether the restored data needs secrets-encryption. Null if the cluster keeps its own data.
 k3s_restore_encrypts: <%= fromJson(hostvars[k3s_restore_server].k3s_restored_encryption?.stdout ?? 'null') %>
@@ -115,7 +117,7 @@ k3s_restore_report: >-
   <%= k3sRestoreReport({
     skips: kubeSilentHosts(kube_agents, hostvars).length > 0,
     from, k3s_restore_time, k3s_stale_nodes, delete_stale: k3s_deletes_stale, k3s_restore_token, k3s_token_given, token, k3s_server_data_dir,
-    k3s_restore_server, k3s_restore_release, k3s_version, k3s_has_new_servers
+    k3s_restore_server, k3s_restore_release, k3s_version, k3s_has_new_servers, k3s_token_risk
   }) %>
 # The tokens that the servers had before the restore.
 k3s_replaced_tokens: <%= k3sReplacedTokens({ k3s_current_token, k3s_servers, hostvars }) %>

@@ -24,7 +24,6 @@ export const kubeadmRestoreProblems = pure(
     kubeadm_restore_target?: Origin
     kubeadm_wanted: NodeState
     facts: HostFacts
-    kube_answering: Hosts
     cluster_context: string
     confirm?: unknown
     /** Whether an empty server first gets a cluster with the settings of the inventory. */
@@ -45,7 +44,7 @@ export const kubeadmRestoreProblems = pure(
     const upgrade = state.joined ? `run ${commandText('reset')}, then ${commandText('cluster')} with` : 'set'
     const isMember = isServer && Boolean(state.joined)
     const hasBegun = state.begun === 'restore' || state.rebuilding !== undefined
-    const needsConfirmation = input.kube_answering.length > 0 && !hasBegun && isServer
+    const needsConfirmation = isMember && !hasBegun
     return [
       release !== undefined &&
         `the backup is of ${backup.version}, not of ${release}: ${upgrade} kubeadm_version ${backup.version}`,
@@ -67,7 +66,7 @@ export const kubeadmRestoreProblems = pure(
       ...(isServer ? conflicts : []),
       needsConfirmation &&
         input.confirm !== input.cluster_context &&
-        `the cluster works, and would lose its present data: to restore it anyway, add ${optionText('confirm', input.cluster_context)}`,
+        `the cluster would lose its present data: to restore it anyway, add ${optionText('confirm', input.cluster_context)}`,
     ].filter((problem) => problem !== false)
   },
 )

@@ -20,6 +20,7 @@ export const consents: ReadonlyMap<string, string> = new Map([
   ['prune', 'remove unlisted nodes'],
   ['prune_nodes', 'remove unlisted nodes'],
   ['cluster_scale_prune', 'remove unlisted nodes'],
+  ['lost', 'restore while these servers may still run'],
   ['delete_stale', 'delete nodes'],
   ['other_cluster', 'restore the backup of another cluster'],
   ['replace_context', 'overwrite the kubeconfig of another cluster'],
@@ -27,7 +28,7 @@ export const consents: ReadonlyMap<string, string> = new Map([
 
 /** Returns the refusal of a variable of the inventory, if it gives consent. An undefined value is not known yet. */
 export function standingConsent(name: string, value: unknown): { message: string; hint: string } | undefined {
-  const takesNames = ['confirm', 'discard_sources', 'rerun_jobs'].includes(name)
+  const takesNames = ['confirm', 'discard_sources', 'lost', 'rerun_jobs'].includes(name)
   const isGiven = bool.safeParse(value).data ?? (takesNames && String(value ?? '') !== '')
   if (!consents.has(name) || !(isGiven || value === undefined)) return undefined
   return {

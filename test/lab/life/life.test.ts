@@ -222,7 +222,7 @@ describe('the life cycle of a cluster', () => {
       '-e',
       'lost=server-2,server-3',
       '-e',
-      'delete_stale=true',
+      'delete_stale=true confirm=tsplay-lab',
     )
     expect(await namespaces()).toEqual(['before-backup'])
     await Promise.all(['server-2', 'server-3'].map(fresh))

@@ -34,7 +34,12 @@ export async function apiDown(cluster: Cluster): Promise<void> {
   await cluster.play('cluster', shortWait)
   await cluster.kubectl('delete secret canary')
   await breakApi(cluster, '--second-typo')
-  await cluster.play('restore', `backup=${dirname(join(backups, manifest!))}`, shortWait)
+  await cluster.play(
+    'restore',
+    `backup=${dirname(join(backups, manifest!))}`,
+    cluster.confirmation,
+    shortWait,
+  )
   await cluster.kubectl('get secret canary')
 }
 

@@ -51,7 +51,12 @@ export async function failedProbes(cluster: Cluster): Promise<void> {
 export async function deadRestore(cluster: Cluster): Promise<void> {
   await cluster.play('backup')
   await breakApi(cluster, '--typo')
-  const output = await cluster.play('restore', `backup=${latestBackup(cluster)}`, '--output=jsonl')
+  const output = await cluster.play(
+    'restore',
+    `backup=${latestBackup(cluster)}`,
+    cluster.confirmation,
+    '--output=jsonl',
+  )
   assert.doesNotMatch(output, /"retrying".*Read the nodes from the servers/)
   await cluster.kubectl('get nodes')
 }

@@ -48,7 +48,8 @@ export async function follow(
   const first = steps.find(({ run }) => run)
   for (const step of steps) {
     const { text, command, run, hosts } = step
-    if (run) await runCommand(cluster, (step === first && printed) || wordsOf(run))
+    const consent = /In a script, add (\S+ \S+)$/.exec(text)?.[1]?.split(' ') ?? []
+    if (run) await runCommand(cluster, [...((step === first && printed) || wordsOf(run)), ...consent])
     else if (command === null) await byHand(cluster, text, subjects)
     else for (const host of hosts) await cluster.sh(host, command)
   }

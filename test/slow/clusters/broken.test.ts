@@ -128,7 +128,7 @@ it('a backup restores, and the certificates show, with all servers stopped', asy
   await onServers('systemctl stop k3s')
   await cluster.play('certificates')
   const folder = join(backups, 'tsplay-lab')
-  await cluster.play('restore', `backup=${join(folder, readdirSync(folder)[0]!)}`)
+  await cluster.play('restore', `backup=${join(folder, readdirSync(folder)[0]!)}`, 'confirm=tsplay-lab')
   await healthy(cluster)
 })
 

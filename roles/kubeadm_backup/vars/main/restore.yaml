@@ -3,11 +3,11 @@ kubeadm_restore_manifest: <%= fromJson(readFile(kubeadm_backup_dir + '/manifest.
 kubeadm_backup_fits: <%= kubeadm_backup_problems.length === 0 %>
 kubeadm_backup_problems: >-
   <%= kubeadmRestoreProblems({
-    kubeadm_restore_manifest, kubeadm_restore_target, kubeadm_wanted, facts, kube_answering, cluster_context, confirm: cluster_context, kubeadm_gets_cluster
+    kubeadm_restore_manifest, kubeadm_restore_target, kubeadm_wanted, facts, cluster_context, confirm: cluster_context, kubeadm_gets_cluster
   }) %>
 kubeadm_restore_problems: >-
   <%= kubeadmRestoreProblems({
-    kubeadm_restore_manifest, kubeadm_restore_target, kubeadm_wanted, facts, kube_answering, cluster_context, confirm: kubeadm_confirmed, kubeadm_gets_cluster
+    kubeadm_restore_manifest, kubeadm_restore_target, kubeadm_wanted, facts, cluster_context, confirm: kubeadm_confirmed, kubeadm_gets_cluster
   }) %>
 kubeadm_gets_cluster: <%= vars.kubeadm_assumes_cluster ?? kubeadm_is_rebuilt %>
 kubeadm_is_rebuilt: <%= groups.kube_rebuilt !== undefined %>

@@ -44,19 +44,23 @@ export function survivorProblems(survivors: readonly string[], reached: readonly
   ]
 }
 
-/** Refuses to restore over a working cluster, unless `confirm` is its name. `time` is that of the restored data. */
+/**
+ * Refuses to restore over data, unless `confirm` is the name of the cluster. It makes no difference whether the cluster runs.
+ * @param holders the servers that have data
+ * @param time that of the restored data
+ */
 export function overwriteProblems(
-  answering: readonly string[],
+  holders: readonly string[],
   cluster: string,
   confirm: unknown,
   time: string | null,
 ): Reason[] {
-  if (answering.length === 0 || confirm === cluster) return []
+  if (holders.length === 0 || confirm === cluster) return []
   return [
     withCode(
       'not-confirmed',
       refusal(
-        `the cluster works: ${answering.join(', ')} responded. A restore stops it for some minutes, and all changes since ${time ?? 'the other servers were lost'} are lost`,
+        `a restore replaces the data on ${holders.join(', ')}. It stops the cluster for some minutes, and all changes since ${time ?? 'the other servers were lost'} are lost`,
         `To restore it anyway, add ${optionText('confirm', cluster)}`,
       ),
     ),

@@ -76,22 +76,19 @@ function moveSteps(state: Case, patient: Patient): Step[] {
   if (!mustStay && others.length >= quorumOf(members.length))
     return [manual('Repair the other servers first, then check the status again')]
   const rebuild = 'Rebuild etcd from the data of this server'
-  if (distribution === 'k3s')
-    return [
-      update,
-      answered === null
-        ? playbook(state, rebuild, 'restore', { from: host })
-        : confirmedRestore(state, rebuild, { from: host }),
-      converge,
-    ]
+  if (distribution === 'k3s') return [update, confirmedRestore(state, rebuild, { from: host }), converge]
   return [
     update,
     manual(
       'Copy /var/lib/etcd and /etc/kubernetes of the server to a safe place. Go on only if you have a backup',
     ),
-    playbook(state, 'Delete the cluster', 'reset'),
+    playbook(state, 'Delete the cluster. This first fetches its newest default backup', 'reset'),
     playbook(state, 'Create it again', 'cluster'),
-    confirmedRestore(state, 'Restore the backup, which loses all later changes', backupOption(state)),
+    confirmedRestore(
+      state,
+      'Restore this backup or a newer one, which loses all later changes',
+      backupOption(state),
+    ),
   ]
 }
 

@@ -48,8 +48,8 @@ function repairSteps(state: Case, hosts: readonly string[]): Step[] {
   if (!needsRestore(state)) return [manual('Repair the other servers first, then check the status again')]
   const [survivor] = intactMembers(state)
   return state.distribution === 'k3s' && survivor !== undefined
-    ? [playbook(state, 'Rebuild etcd. The last writes may be lost', 'restore', { from: survivor })]
-    : [playbook(state, restore, 'restore', backupOption(state))]
+    ? [confirmedRestore(state, 'Rebuild etcd. The last writes may be lost', { from: survivor })]
+    : [confirmedRestore(state, restore, backupOption(state))]
 }
 
 export function damagedDatastores(state: Case): Diagnosis[] {

@@ -4,6 +4,7 @@ import { isEmpty, type Member } from '../../state/assessment.js'
 import {
   backupOption,
   type Case,
+  confirmedRestore,
   type Diagnosis,
   isStopped,
   manual,
@@ -40,7 +41,8 @@ function restoreStep(state: Case, survivor?: string, lost: readonly string[] = [
     survivor === undefined
       ? 'Restore a backup, which loses all later changes'
       : 'Rebuild etcd, and delete the nodes without a host. The last writes may be lost'
-  return playbook(state, text, 'restore', options)
+  const hasData = state.hosts.some(({ server }) => server)
+  return hasData ? confirmedRestore(state, text, options) : playbook(state, text, 'restore', options)
 }
 
 const stayOff = (names: readonly string[]): Step[] =>

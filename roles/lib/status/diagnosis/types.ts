@@ -1,4 +1,4 @@
-import { joinWords } from 'tsplay/kit'
+import { joinWords, optionText } from 'tsplay/kit'
 import type { Distribution } from '../../cluster/datastore/etcd-gateway.js'
 import type { Assessment } from '../../state/assessment.js'
 import type { HostProbe } from '../probe.js'
@@ -159,16 +159,19 @@ export const isStopped = ({ service }: Patient): boolean => service === 'inactiv
 export const startStep = (state: Case, text: string): Step =>
   playbook(state, text, state.distribution === 'k3s' ? 'start' : 'cluster')
 
-/** The step that restores a cluster whose API answers. */
+/** The step that restores a cluster whose servers have data. */
 export const confirmedRestore = (state: Case, text: string, source: Options): Step =>
-  playbook(state, text, 'restore', { ...source, confirm: state.cluster })
+  playbook(state, `${text}. In a script, add ${optionText('confirm', state.cluster, 'restore')}`, 'restore', {
+    ...source,
+    confirm: state.cluster,
+  })
 
 /** Whether remove-node.yaml refuses a server with these names and addresses: the nodes of kubeadm cannot change their endpoint. */
 export const isFixedEndpoint = ({ distribution, endpoint }: Case, names: readonly string[]): boolean =>
   distribution === 'kubeadm' && endpoint !== null && names.includes(endpoint)
 
 /** Returns the options of a restore from the newer of the backups and the snapshots in S3. */
-export function backupOption({ backup, snapshot }: Case): Options {
+export function backupOption({ backup, snapshot }: Pick<Case, 'backup' | 'snapshot'>): Options {
   const taken =
     Date.parse(backup?.replace(/^.*?([\d-]{10}T\d\d)(\d\d)(\d\d)Z[^/]*$/, '$1:$2:$3Z') ?? '') / 1000
   if (!snapshot || (backup && !((snapshot.time ?? 0) > taken))) return { backup: backup ?? 'DIRECTORY' }

@@ -135,7 +135,7 @@ export const describeSingle = ({ lab, k3s }: OperatedCluster): void => {
       const backup = join(folder, 'small', listBackups().find((name) => !name.startsWith('.'))!)
       const changedPaths = await watchDisks(lab, [host])
       const refused = await run('restore', `backup=${backup}`)
-      expect(failures(refused)).toMatch(/the cluster works: agent-2 responded.*-e confirm=small/)
+      expect(failures(refused)).toMatch(/replaces the data on agent-2.*-e confirm=small/)
       expect(await changedPaths()).toEqual([])
       await lab.fresh(host)
       expect(failures(await run('cluster'))).toBe('')

@@ -26,7 +26,7 @@ it.each([
     () => [overwriteProblems(both, 'shop', 'yes', null), overwriteProblems(both, 'shop', 'shop', null)],
   ],
   [
-    's1, s2 responded',
+    'the data on s1, s2',
     () => [overwriteProblems(both, 'shop', null, null), overwriteProblems([], 'shop', null, null)],
   ],
   ['cgroup_driver_drain', () => [runtimeProblems({ ...runtime, drains: false }), runtimeProblems(runtime)]],

@@ -118,10 +118,7 @@ describe('a damaged datastore', () => {
   const ofKubeadm = {
     probe: { etcd: null, components: [{ name: 'etcd', runs: false, edited: false, error }] },
   }
-  const [rejoin, backup] = [
-    ['remove-node.yaml -e node=s2', 'cluster.yaml'],
-    ['restore.yaml -e backup=DIRECTORY'],
-  ]
+  const [rejoin, backup] = [['remove-node.yaml -e node=s2', 'cluster.yaml'], [confirmedRestore]]
 
   it.each([
     ['one k3s server', { s2: ofK3s }, {}, rejoin],
@@ -140,7 +137,7 @@ describe('a damaged datastore', () => {
     ],
     ['the endpoint of k3s', { s2: ofK3s }, { endpoint: 's2' }, rejoin],
     ['the endpoint of kubeadm', { s2: ofKubeadm }, { ...kubeadm, endpoint: 's2' }, [confirmedRestore]],
-    ['most k3s servers', { s1: ofK3s, s2: ofK3s }, apiDown, ['restore.yaml -e from=s3']],
+    ['most k3s servers', { s1: ofK3s, s2: ofK3s }, apiDown, ['restore.yaml -e from=s3 -e confirm=shop']],
     ['all k3s servers', { s1: ofK3s, s2: ofK3s, s3: ofK3s }, apiDown, backup],
     ['most kubeadm servers', { s1: ofKubeadm, s2: ofKubeadm }, { ...kubeadm, ...apiDown }, backup],
   ])('of %s has one repair', (_, faults, more, expected) => {
@@ -175,8 +172,8 @@ describe('the quorum', () => {
   })
 
   it.each([
-    ['k3s', 'restore.yaml -e from=s2 -e lost=s1,s3 -e delete_stale=true'],
-    ['kubeadm', 'restore.yaml -e backup=DIRECTORY'],
+    ['k3s', 'restore.yaml -e from=s2 -e lost=s1,s3 -e delete_stale=true -e confirm=shop'],
+    ['kubeadm', confirmedRestore],
   ] as const)('of %s is forced only if the hosts cannot boot', (distribution, command) => {
     const [found] = diagnosed({ s1: null, s3: null }, { distribution, ...apiDown })
     expect([found!.steps[0]!.text, commands(found!.steps)]).toEqual([
@@ -204,7 +201,7 @@ it.each<[string, Partial<Case>, string[]]>([
   ['s1', { members: [] }, ['service k3s restart', 'cluster.yaml']],
   ['s2', {}, ['remove-node.yaml -e node=node/s2', 'cluster.yaml']],
   ['s2', apiDown, []],
-  ['s1', { members: ['s1'], ...apiDown }, ['restore.yaml -e from=s1', 'cluster.yaml']],
+  ['s1', { members: ['s1'], ...apiDown }, ['restore.yaml -e from=s1 -e confirm=shop', 'cluster.yaml']],
   ['s1', { members: ['s1'] }, ['restore.yaml -e from=s1 -e confirm=shop', 'cluster.yaml']],
   ['s1', { answered: 's2' }, ['remove-node.yaml -e node=node/s1', 'cluster.yaml']],
   ['s2', kubeadm, ['remove-node.yaml -e node=node/s2', 'cluster.yaml']],
