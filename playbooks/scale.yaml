@@ -15,6 +15,7 @@
     cluster_force_drain: { from: parts/options.yaml }
     force: { type: bool, flag: force-removal, description: 'also continue if the host of a working node is unreachable, or with a weakened etcd' }
     discard_settings: { from: parts/options.yaml }
+    discard_snapshots: { from: parts/options.yaml }
     discard_volumes: { from: parts/options.yaml }
     cluster_skip_unreachable: { from: parts/options.yaml }
   plan: ask

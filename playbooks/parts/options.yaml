@@ -6,7 +6,7 @@
     cluster_named_nodes: { type: str, flag: node, value: NODE, argument: true, several: true, needs_declaration: true, description: 'the nodes, or their hosts (all)' }
     batch: { type: amount, description: 'how many agents restart at once, such as 3 or 25% (cluster_agents_at_once)' }
     discard_settings: { type: bool, description: accept the loss of node settings that tsplay did not write }
-    discard_snapshots: { type: bool, description: let a new k3s cluster prune the snapshots in its S3 folder }
+    discard_snapshots: { type: bool, description: let k3s prune the snapshots of another cluster in its S3 folder }
     discard_volumes: { type: bool, description: accept the loss of the volumes on the nodes that leave }
     rerun_jobs: { type: list, description: 'run these finished Jobs of manifests again, each as NAMESPACE/NAME' }
     backup_dir: { type: path, value: DIR, description: directory for backups (backups/ next to the inventory) }

@@ -62,6 +62,8 @@ export interface Variables {
   /** Whether the request for `k3s_channel` has failed. */
   k3s_channel_is_down: boolean
   k3s_actual: Installation | null
+  /** The settings of k3s for `cluster_backup_interval` and `cluster_backup_retention`. */
+  k3s_snapshot_settings: Settings
   k3s_admission_file: string
   k3s_args: string
   k3s_awaits_network: boolean

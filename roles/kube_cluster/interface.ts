@@ -26,7 +26,9 @@ export interface Results {
     voters?: Readonly<Record<string, boolean>>
   }
   /** Warnings about former defaults that the cluster still has. */
-  kube_status_risks: Partial<Record<'agent-token' | 'plain-secrets', readonly string[]>>
+  kube_status_risks: Partial<
+    Record<'agent-token' | 'plain-secrets' | 'retired-token' | 'scheduled-backup', readonly string[]>
+  >
   /** Set if no server answers, and the servers upload to S3. */
   kube_status_snapshot: { time: number | null; has_token: boolean; token_prefix: string | null }
   kube_status_backups: { age?: number | null; problem?: Text; warning?: Text }

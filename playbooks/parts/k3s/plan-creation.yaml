@@ -11,6 +11,3 @@
     - include_role: { name: k3s_service, tasks_from: binary/files }
       when: airgap_dir !== null && k3s_version !== null
   roles: [preflight, k3s_upgrade]
-  tasks:
-    - include_role: { name: k3s_cluster, tasks_from: s3/new-cluster }
-      when: inventory_hostname === k3s_manifest_host && k3s_server_settings['etcd-s3'] === true && k3s_has_etcd

@@ -1,7 +1,9 @@
 import { pure } from 'tsplay'
-import type { Settings, Text } from 'tsplay/roles/lib/cluster/types.js'
+import type { Hosts, HostVars, Settings, Text } from 'tsplay/roles/lib/cluster/types.js'
 import { bucketOf } from 'tsplay/roles/lib/k3s/s3/bucket.js'
+import { beginsPruning, prunedPrefix } from 'tsplay/roles/lib/k3s/s3/pruning.js'
 import { readEnvironment } from 'tsplay/roles/lib/ownership/k3s/service.js'
+import type { Variables } from '../interface.js'
 
 const prefix = 'etcd-s3-'
 
@@ -57,3 +59,14 @@ export const k3sBucketSettings = pure(
 
 /** Whether tsplay itself can read the bucket. */
 export const k3sHasBucketKeys = pure((settings: Settings): boolean => bucketOf(settings) !== undefined)
+
+/** Whether a server with these settings would prune a folder that no server prunes yet. */
+export const k3sBeginsPruning = pure(
+  (settings: Settings, servers: Hosts, hostvars: HostVars<Pick<Variables, 'k3s_actual'>>): boolean =>
+    beginsPruning(
+      settings,
+      servers.flatMap((host) => hostvars[host]!.k3s_actual ?? []),
+    ),
+)
+
+export const k3sPrunedPrefix = pure(prunedPrefix)

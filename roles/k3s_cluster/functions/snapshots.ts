@@ -1,6 +1,7 @@
 import { pure } from 'tsplay'
 import { isOff, parseInterval } from 'tsplay/roles/lib/backup/interval.js'
 import { scheduleOf, type TimerSettings } from 'tsplay/roles/lib/backup/schedule.js'
+import { snapshotSettingProblems } from 'tsplay/roles/lib/backup/snapshot-settings.js'
 import type { Settings } from 'tsplay/roles/lib/cluster/types.js'
 import type { Installation } from 'tsplay/roles/lib/ownership/k3s/read.js'
 
@@ -37,3 +38,5 @@ export const k3sScheduleSource = pure(
     }
   },
 )
+
+export const k3sSnapshotSettingProblems = pure(snapshotSettingProblems)

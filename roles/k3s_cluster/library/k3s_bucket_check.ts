@@ -5,11 +5,11 @@ import { pruningProblems } from 'tsplay/roles/lib/k3s/s3/pruning.js'
 export const k3sBucketCheck = defineControl({
   name: 'k3s_bucket_check',
   doc: {
-    summary: 'Check the effects of a new cluster on the snapshots in S3',
+    summary: 'Check that uploads to S3 prune no snapshots of another cluster',
     examples: ['- k3s_bucket_check: { settings: {}, objects: [], problem: null }'],
   },
   args: z.strictObject({
-    settings: z.record(z.string(), z.unknown()).describe('The settings of the first server.'),
+    settings: z.record(z.string(), z.unknown()).describe('The settings of the server.'),
     objects: z
       .array(z.looseObject({ name: text }))
       .nullable()
@@ -20,7 +20,7 @@ export const k3sBucketCheck = defineControl({
   readOnly: true,
   run(cluster) {
     const problems = pruningProblems(cluster)
-    if (problems.length > 0) throw new ModuleFailure(problems).concluding('No node was started')
+    if (problems.length > 0) throw new ModuleFailure(problems).concluding('Nothing was changed')
     return {}
   },
 })

@@ -2,7 +2,7 @@ import { defineModule, z } from 'tsplay'
 import type { StoredObject } from 'tsplay/roles/lib/k3s/s3/answers.js'
 import { bucketArgs } from 'tsplay/roles/lib/k3s/s3/args.js'
 import { bucketOf } from 'tsplay/roles/lib/k3s/s3/bucket.js'
-import { clientOf, listObjects, problemOf } from 'tsplay/roles/lib/k3s/s3/client.js'
+import { clientOf, foreignObjects, listObjects, problemOf } from 'tsplay/roles/lib/k3s/s3/client.js'
 
 type Listing = { objects: StoredObject[] | null; problem: string | null }
 
@@ -15,12 +15,21 @@ export const k3sBucketList = defineModule({
       '- k3s_bucket_list: { settings: { bucket: b, access-key: k, secret-key: s } }\n  no_log: true\n  register: listing',
     ],
   },
-  args: z.strictObject(bucketArgs),
-  async probe(host, { settings, timeout }): Promise<Listing> {
+  args: z.strictObject({
+    ...bucketArgs,
+    prefix: z.string().default('').describe('The start of the names to list.'),
+    except_cluster: z
+      .string()
+      .default('')
+      .describe('Leave out the uploads of the cluster with this UID of kube-system.'),
+  }),
+  async probe(host, { settings, timeout, prefix, except_cluster: cluster }): Promise<Listing> {
     const bucket = bucketOf(settings)
     if (!bucket) return { objects: null, problem: 'the inventory has no bucket or no keys for S3' }
     try {
-      return { objects: await listObjects(await clientOf(host, bucket, timeout), bucket), problem: null }
+      const client = await clientOf(host, bucket, timeout)
+      const all = (await listObjects(client, bucket)).filter(({ name }) => name.startsWith(prefix))
+      return { objects: cluster ? await foreignObjects(client, bucket, all, cluster) : all, problem: null }
     } catch (error) {
       return { objects: null, problem: problemOf(bucket, error) }
     }

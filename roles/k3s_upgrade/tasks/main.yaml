@@ -33,6 +33,12 @@
     quiet: true
   when: kube_is_server && k3s_running !== null && k3s_running !== k3s_release
 
+- name: Check that the settings of the snapshots have an effect
+  kube_refuse:
+    problems: "<%= k3sSnapshotSettingProblems(k3s_settings, k3s_external_database ? 'external' : k3s_has_etcd ? 'etcd' : 'sqlite') %>"
+    outcome: Nothing was changed
+  when: kube_is_server && !k3s_keeps_settings
+
 - name: Check that a copy of the token is outside the cluster
   assert:
     code: token-copy
@@ -43,6 +49,9 @@
       - For a running cluster, set it to the part after the last colon in <%= k3s_server_data_dir %>/server/token
     quiet: true
   when: k3s_enables_uploads
+
+- include_role: { name: k3s_cluster, tasks_from: s3/check-folder }
+  when: k3s_is_voter && !k3s_keeps_settings && k3sBeginsPruning({ ...k3s_settings, ...k3s_snapshot_settings }, k3s_servers, hostvars)
 
 # The plan itself is made once the hosts are prepared, when it is known which of them restart.
 - name: Check the quorum and the version skew

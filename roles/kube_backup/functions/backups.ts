@@ -1,7 +1,7 @@
 import { commandLine, optionText, type Problem, wrongSetting } from 'tsplay/kit'
 import { backupAt, backupsIn, backupTable, shortPath } from 'tsplay/roles/lib/backup/list.js'
 import type { Hosts, Text } from 'tsplay/roles/lib/cluster/types.js'
-import { kubeHasBackupCa } from './members.js'
+import { kubeNodesFitBackup } from './members.js'
 
 export function kubeBackupList(directory: string) {
   const backups = backupsIn(directory)
@@ -40,12 +40,12 @@ export function kubeMissingBackup(given: string | null, directory: string): Prob
   )
 }
 
-/** Returns the newest backup with the CA of one of the hosts, or null. */
+/** Returns the newest backup with the CA of one of the hosts, or any newest if no host has a cluster. Null without one. */
 export function kubeNewestBackup(
   directory: string,
   hosts: Hosts,
-  hostvars: Parameters<typeof kubeHasBackupCa>[2],
+  hostvars: Parameters<typeof kubeNodesFitBackup>[2],
 ): Text {
-  const newest = backupsIn(directory).find(({ path }) => kubeHasBackupCa(path, hosts, hostvars))
+  const newest = backupsIn(directory).find(({ path }) => kubeNodesFitBackup(path, hosts, hostvars))
   return newest ? shortPath(newest.path) : null
 }

@@ -186,7 +186,7 @@ export const kubeStatusModule = defineControl({
     const rows = [
       ...alignColumns(statusRows(status)).map((line) => verbatim(line)),
       prose(''),
-      ...statusLines(status, { distribution, asked, database, etcd }),
+      ...statusLines(status, { distribution, asked, database, etcd, backup, snapshot }),
     ]
     return { fields: { status, rows, lines: rows.map(plainLine) } }
   },

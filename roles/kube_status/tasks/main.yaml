@@ -82,11 +82,12 @@
       api: "<%= kube_status_is_partial ? ['the members of the cluster could not be read: check the status again'] : [] %>"
       unfinished-removal: <%= kubeUnfinishedRemovals(vars.kube_leaving_record?.stdout ?? '', kube_known_nodes, kube_inventory_hosts) %>
       chart: <%= kube_status_chart_problems %>
-      scheduled-backup: <%= kube_status_schedules.problems %>
+      scheduled-backup: <%= [...kube_status_schedules.problems, ...vars.kube_status_risks?.['scheduled-backup'] ?? []] %>
     backup_age: <%= kube_status_schedules.age %>
     warnings:
       control-plane: <%= kube_status_members.warnings ?? [] %>
       agent-token: <%= vars.kube_status_risks?.['agent-token'] ?? [] %>
+      retired-token: <%= vars.kube_status_risks?.['retired-token'] ?? [] %>
       plain-secrets: <%= vars.kube_status_risks?.['plain-secrets'] ?? [] %>
       scheduled-backup: <%= kube_status_schedules.warnings %>
       open-overlay: <%= kubeFirewallWarnings(ansible_play_hosts, hostvars) %>

@@ -3,6 +3,7 @@ import { type Problem, wrongSetting } from 'tsplay/kit'
 import { commandWithEtcd, credentialProblems, timeoutProblems } from '../backup/command.js'
 import { isOff } from '../backup/interval.js'
 import { scheduleProblems } from '../backup/schedule.js'
+import { snapshotSettingProblems } from '../backup/snapshot-settings.js'
 import { type Cluster, noEffect, refusal } from './cluster.js'
 import { settingsOfK3s } from './components.js'
 
@@ -46,13 +47,23 @@ function commandProblems(server: string, cluster: Cluster): Problem[] {
   ]
 }
 
+/** Only the servers tell SQLite from embedded etcd, so the run checks those. */
+function snapshotProblems(server: string, cluster: Cluster): Problem[] {
+  const settings = ownSettings(server, cluster)
+  const isKnown = settings['datastore-endpoint'] && cluster.settingOf(server, 'server_config_yaml')
+  return isKnown ? snapshotSettingProblems(settings, 'external') : []
+}
+
 /** Reports a wrong schedule of backups, and its conflicts. The run checks values that need facts. */
 export function backupFindings(cluster: Cluster): Finding[] {
   const report = cluster.appliesAll ? refusal : noEffect
   const findings = [...cluster.servers].flatMap((server) =>
-    [...intervalProblems(server, cluster), ...commandProblems(server, cluster)].map(
-      ({ cause, place, remedies }) =>
-        report(cluster.settingOf(server, place!.setting)!, cause, remedies?.[0]?.text.toLowerCase()),
+    [
+      ...intervalProblems(server, cluster),
+      ...commandProblems(server, cluster),
+      ...snapshotProblems(server, cluster),
+    ].map(({ cause, place, remedies }) =>
+      report(cluster.settingOf(server, place!.setting)!, cause, remedies?.[0]?.text.toLowerCase()),
     ),
   )
   return [...new Map(findings.map((finding) => [finding.message, finding])).values()]

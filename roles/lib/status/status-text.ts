@@ -1,7 +1,7 @@
 import { commandLine, hostList } from 'tsplay/kit'
 import { absentLines, durationText } from './absent.js'
 import { diagnosisLines, type Line, prose, stepLines, verbatim } from './diagnosis/text.js'
-import { causes, type Diagnosis, hostsByText } from './diagnosis/types.js'
+import { backupOption, type Case, causes, type Diagnosis, hostsByText } from './diagnosis/types.js'
 import type { ClusterStatus } from './status.js'
 
 /** The columns fit an 80-column terminal. Problems, and values that most hosts share, are printed below the table. */
@@ -56,6 +56,22 @@ const advice = (text: string, command: Parameters<typeof commandLine>[0]): Line[
 const emptyHosts = ({ hosts }: ClusterStatus): string[] =>
   hosts.flatMap((host) => (host.reachable && host.service === null && host.ready === null ? host.host : []))
 
+type Saved = Pick<Case, 'backup' | 'snapshot'>
+
+/** Empty hosts may replace lost ones, so a backup of the cluster comes before a new cluster. */
+function emptyLines(distribution: string, saved: Saved): Line[] {
+  const absent = `${distribution} is not installed on these hosts`
+  if (!saved.backup && !saved.snapshot?.time)
+    return advice(`${absent}. To install it`, { command: 'cluster' })
+  return [
+    ...advice(`${absent}, but the cluster has a backup. To bring it back`, {
+      command: 'restore',
+      options: backupOption(saved),
+    }),
+    ...advice('To create an empty cluster instead', { command: 'cluster' }),
+  ]
+}
+
 /** Lists each remedy of the problems without a diagnosis once. */
 function remedyLines({ findings, diagnoses }: ClusterStatus): Line[] {
   const steps = new Map(
@@ -84,13 +100,16 @@ const place = ({ cause }: Diagnosis): number => causes.indexOf(cause) - causes.i
 /** Returns the summary lines below the table. */
 export function statusLines(
   status: ClusterStatus,
-  options: { distribution: string; asked: boolean; database: boolean; readonly etcd?: boolean },
+  options: {
+    distribution: string
+    asked: boolean
+    database: boolean
+    readonly etcd?: boolean
+  } & Partial<Saved>,
 ): Line[] {
   const { etcd, hosts, nodes, pods_not_running: pods } = status
   if (options.asked && emptyHosts(status).length === hosts.length)
-    return advice(`${options.distribution} is not installed on these hosts. To install it`, {
-      command: 'cluster',
-    })
+    return emptyLines(options.distribution, { backup: null, ...options })
   const problems = status.findings.map(({ hosts, text }) =>
     hosts.length > 0 ? `${hostList(hosts)}: ${text}` : text,
   )

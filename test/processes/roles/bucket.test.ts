@@ -24,6 +24,8 @@ const server = createServer(await selfSigned(dir, 'IP:127.0.0.1'), ({ url }, res
   if (pathname === '/b')
     response.end(second ? page('two') : page('one', '<NextContinuationToken>a+/=</NextContinuationToken>'))
   else if (pathname === '/b/f/one%20%5B1%5D') response.end('data')
+  else if (pathname === '/b/f/one') response.writeHead(206, { 'X-Amz-Meta-K3s-Cluster-Id': 'own' }).end('d')
+  else if (pathname === '/b/f/two') response.end('data')
   else if (pathname === '/b/f/cut')
     response.writeHead(200, { 'content-length': 9 }).write('data', () => response.destroy())
   else if (pathname === '/portal') response.end('<html>Sign in</html>')
@@ -81,6 +83,12 @@ describe.each(shellNames)('under %s', (shell) => {
       expect(await run('k3s_bucket_list', more)).toMatchObject({
         objects: [{ name: 'one' }, { name: 'two' }],
         problem: null,
+      })
+    })
+
+    it('k3s_bucket_list leaves out the uploads of a cluster', async () => {
+      expect(await run('k3s_bucket_list', {}, { except_cluster: 'own' })).toMatchObject({
+        objects: [{ name: 'two' }],
       })
     })
 

@@ -20,6 +20,11 @@
   when: kube_answering.includes(inventory_hostname)
   register: kube_status_cache
 
+- name: Look for a replaced token that is in use again
+  inspect: { src: retired-token.sh, argv: ['<%= k3s_data_dir %>/server'] }
+  when: facts.k3s.role === 'server'
+  register: k3s_retired_token
+
 - include_role: { name: k3s_cluster, tasks_from: s3/status }
   when: facts.k3s.datastore === 'etcd' && facts.k3s.settings['etcd-s3'] === true && kube_answering.length > 0
 

@@ -22,7 +22,7 @@ k3s_environment_given: <%= k3sEnvironmentLines({ extra_install_envs, extra_servi
 # The datastore found on the servers: etcd, sqlite, external, or null.
 k3s_found_datastore: <%= k3s_servers.map(host => hostvars[host].k3s_actual?.datastore ?? null).find(kind => kind !== null) ?? null %>
 # Whether an installed server uploads its snapshots.
-k3s_uploads: <%= k3s_servers.some(host => hostvars[host].k3s_actual?.settings['etcd-s3'] === true) %>
+k3s_uploads: <%= k3s_servers.some(host => hostvars[host].k3s_actual?.datastore === 'etcd' && hostvars[host].k3s_actual.settings['etcd-s3'] === true) %>
 k3s_wants_etcd: <%= !k3s_external_database && (k3s_servers.length > 1 || k3s_server_settings['cluster-init'] === true) %>
 
 # The desired config.yaml, excluding the token and the join URL, and the drop-in with the node's initial labels and taints.

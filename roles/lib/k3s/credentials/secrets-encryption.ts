@@ -4,6 +4,8 @@ import { hasChange, type Release } from '../../cluster/releases.js'
 /** The first releases that can enable encryption in a cluster created without it. */
 const lateEnableSince: readonly Release[] = ['v1.33.7+k3s3', 'v1.34.3+k3s3', 'v1.35.0+k3s3']
 
+export const lateEnableVersions = `${lateEnableSince.join(', ')} and later`
+
 /** The first releases with `rotate-keys`, which rotates the key in one command. */
 const rotateKeysSince: readonly Release[] = ['v1.30.5+k3s1', 'v1.31.1+k3s1']
 
@@ -42,7 +44,7 @@ function enableProblem(release: Release | null): string {
   if (release !== null && canEnableLater(release))
     return `${reason}. Run ${commandText('secrets-encryption', { enable: true })}, which turns it on in all servers`
   return (
-    `${reason}. ${release ?? 'This version'} cannot turn it on later; v1.33.7+k3s3, v1.34.3+k3s3, v1.35.0+k3s3 and later can. ` +
+    `${reason}. ${release ?? 'This version'} cannot turn it on later; ${lateEnableVersions} can. ` +
     `Remove secrets-encryption from server_config_yaml, upgrade, then run ${commandText('secrets-encryption', { enable: true })}`
   )
 }
@@ -119,7 +121,7 @@ export function planEncryption(
     }
   if (!canEnableLater(release))
     return {
-      problem: `the servers were started without secrets-encryption, and ${release} cannot turn it on later; v1.33.7+k3s3, v1.34.3+k3s3, v1.35.0+k3s3 and later can: upgrade first`,
+      problem: `the servers were started without secrets-encryption, and ${release} cannot turn it on later; ${lateEnableVersions} can: upgrade first`,
     }
   if (!wanted)
     return {

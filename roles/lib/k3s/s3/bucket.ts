@@ -1,4 +1,5 @@
 import { posix } from 'node:path'
+import { isOn } from '../../backup/snapshot-settings.js'
 import type { Settings } from '../../cluster/types.js'
 import { signedUrl } from './signature.js'
 
@@ -26,7 +27,6 @@ export interface Bucket {
  */
 export function bucketOf(settings: Settings): Bucket | undefined {
   const text = (name: string): string | undefined => String(settings[name] ?? '') || undefined
-  const isOn = (name: string): boolean => /^(true|t|1)$/i.test(text(name) ?? '')
   const name = text('bucket')
   const accessKey = text('access-key')
   const secretKey = text('secret-key')
@@ -43,13 +43,13 @@ export function bucketOf(settings: Settings): Bucket | undefined {
   const prefix = posix.join(text('folder') ?? '', '_').slice(0, -1)
   return {
     location: `s3://${name}/${prefix}`.slice(0, -1),
-    origin: `${isOn('insecure') ? 'http' : 'https'}://${isVirtualHosted ? `${name}.` : ''}${endpoint}`,
+    origin: `${isOn(text('insecure')) ? 'http' : 'https'}://${isVirtualHosted ? `${name}.` : ''}${endpoint}`,
     root: isVirtualHosted ? '' : `/${name}`,
     prefix,
     credentials: { accessKey, secretKey, sessionToken: text('session-token'), region },
-    verifies: !isOn('skip-ssl-verify'),
+    verifies: !isOn(text('skip-ssl-verify')),
     authorities: text('endpoint-ca')?.split(' ') ?? [],
-    proxy: text('proxy') ?? text(isOn('insecure') ? 'http-proxy' : 'https-proxy'),
+    proxy: text('proxy') ?? text(isOn(text('insecure')) ? 'http-proxy' : 'https-proxy'),
     noProxy: text('proxy') ? undefined : text('no-proxy'),
   }
 }

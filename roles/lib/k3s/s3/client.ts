@@ -3,11 +3,13 @@ import { text } from 'node:stream/consumers'
 import type { ApplyHost, ProbeHost } from 'tsplay'
 import { httpGet, joinWords, outputText, shellScript } from 'tsplay/kit'
 import { BucketError, parseListing, refusedRequest, type StoredObject } from './answers.js'
-import { type Bucket, listingUrl } from './bucket.js'
+import { type Bucket, listingUrl, objectUrl } from './bucket.js'
 
-/** Reads from a bucket. Both functions throw a BucketError for a refused or failed request. */
+/** Reads from a bucket. The functions throw a BucketError for a refused or failed request. */
 export interface Client {
   read(url: string): Promise<string>
+  /** Returns a header of an object, or nothing. */
+  header(url: string, name: string): Promise<string>
   /** Writes a file of the server. */
   save(host: ApplyHost, url: string, path: string): Promise<void>
 }
@@ -51,10 +53,11 @@ dd if=/dev/null "of=$output" bs=1 "seek=$(($(wc -c <"$output") - 4))" 2>/dev/nul
 const bodyScript = shellScript('k3s-bucket-body', 'probe', ['path'], 'head -c 4096 -- "$path"')
 
 function curlClient(prober: ProbeHost, bucket: Bucket, ca: string, seconds: number): Client {
-  const request = async (host: ProbeHost, url: string, output: string) => {
+  const request = async (host: ProbeHost, url: string, output: string, ...more: string[]) => {
     const options = [
       `url = ${JSON.stringify(url)}`,
       'globoff',
+      ...more,
       `connect-timeout = ${seconds}`,
       `speed-time = ${seconds}`,
       'speed-limit = 1024',
@@ -78,6 +81,11 @@ function curlClient(prober: ProbeHost, bucket: Bucket, ca: string, seconds: numb
       if (status !== 200) throw refusedRequest(status, body)
       return body
     },
+    async header(url, name) {
+      const { status, body } = await request(prober, url, '-', 'include', 'range = "0-0"')
+      if (status !== 200 && status !== 206) throw refusedRequest(status, body)
+      return new RegExp(`^${name}: *(\\S*)`, 'im').exec(body)?.[1] ?? ''
+    },
     async save(host, url, path) {
       const { status } = await request(host, url, path)
       if (status !== 200)
@@ -91,7 +99,8 @@ function controllerClient({ verifies }: Bucket, ca: string, seconds: number): Cl
     const options = { seconds, redirects: 0, rejectUnauthorized: verifies, ...(ca && { ca }) }
     try {
       const response = await httpGet(new URL(url), options)
-      if (response.statusCode !== 200) throw refusedRequest(response.statusCode!, await text(response))
+      if (![200, 206].includes(response.statusCode!))
+        throw refusedRequest(response.statusCode!, await text(response))
       return await consume(response)
     } catch (error) {
       if (error instanceof BucketError) throw error
@@ -101,6 +110,7 @@ function controllerClient({ verifies }: Bucket, ca: string, seconds: number): Cl
   }
   return {
     read: (url) => request(url, text),
+    header: (url, name) => request(url, async (response) => String(response.destroy().headers[name] ?? '')),
     save: (host, url, path) => request(url, (body) => host.upload(body, path)),
   }
 }
@@ -136,6 +146,23 @@ export async function listObjects(client: Client, bucket: Bucket): Promise<Store
     page = next
   }
   throw new BucketError(`its listing has more than ${maxPages} pages`)
+}
+
+/** Returns the objects that another cluster has written. k3s marks each upload with the UID of its namespace kube-system. */
+export async function foreignObjects(
+  client: Client,
+  bucket: Bucket,
+  objects: readonly StoredObject[],
+  cluster: string,
+): Promise<StoredObject[]> {
+  const foreign: StoredObject[] = []
+  for (const object of objects)
+    if (
+      (await client.header(objectUrl(bucket, new Date(), object.name), 'x-amz-meta-k3s-cluster-id')) !==
+      cluster
+    )
+      foreign.push(object)
+  return foreign
 }
 
 /** Returns the message for a BucketError, and throws any other error. */

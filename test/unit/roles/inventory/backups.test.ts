@@ -47,6 +47,10 @@ it.each([
   [['cluster_backup_interval: off'], []],
   [['cluster_backup_interval: off', 'k3s_datastore_endpoint: postgres://db'], []],
   [['cluster_backup_retention: 3'], []],
+  [
+    ['server_config_yaml: { etcd-s3: true }', 'k3s_datastore_endpoint: postgres://db'],
+    ['5 error: .*etcd-s3.*external'],
+  ],
   [['cluster_backup_interval: off', 'cluster_backup_retention: 3'], ['5 error: .*conflicts']],
   [['cluster_backup_retention: 3', 'k3s_datastore_endpoint: postgres://db'], ['5 error: .*external']],
 ])('checks %j', (lines, expected) => {

@@ -46,3 +46,12 @@ it.each([
   }
   expect(k3sKeptRisks(['s'], ['a'], hostvars as never)['agent-token']).toHaveLength(count)
 })
+
+it.each([
+  ['v1.34.1+k3s1', true],
+  ['v1.34.3+k3s3', false],
+])('the advice to encrypt the Secrets of %s names the versions that can: %s', (installed, needsUpgrade) => {
+  const hostvars = { s: { k3s_actual: { role: 'server', settings: {}, installed }, k3s_user_config: {} } }
+  const [advice] = k3sKeptRisks(['s'], [], hostvars as never)['plain-secrets']
+  expect(/upgrade.*v1\.34\.3\+k3s3.*then add/.test(advice!)).toBe(needsUpgrade)
+})

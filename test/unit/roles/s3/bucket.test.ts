@@ -3,7 +3,7 @@ import { k3sBucketSecretName, k3sBucketSettings } from '../../../../roles/k3s_cl
 import { k3sUploadFailure } from '../../../../roles/k3s_cluster/functions/uploads.js'
 import { parseListing } from '../../../../roles/lib/k3s/s3/answers.js'
 import { bucketOf, listingUrl } from '../../../../roles/lib/k3s/s3/bucket.js'
-import { pruningProblems } from '../../../../roles/lib/k3s/s3/pruning.js'
+import { beginsPruning, pruningProblems } from '../../../../roles/lib/k3s/s3/pruning.js'
 import { signedUrl } from '../../../../roles/lib/k3s/s3/signature.js'
 
 const keys = { accessKey: 'AKIAIOSFODNN7EXAMPLE', secretKey: 'wJalrXUtnFEMI/K7MDENG/bPxRfiCYEXAMPLEKEY' }
@@ -162,6 +162,22 @@ it.each([
   expect(pruningProblems(cluster).map(({ cause }) => cause)).toEqual(
     causes.map((cause) => expect.stringMatching(cause)),
   )
+})
+
+const uploads = { 'etcd-s3': true, 'etcd-s3-bucket': 'b' }
+
+it.each([
+  [{ ...uploads, 'etcd-s3-retention': 9, 'etcd-s3-access-key': 'new' }, uploads, 'etcd', false],
+  [{ ...uploads, 'etcd-s3': false }, {}, 'etcd', false],
+  [{ ...uploads, 'etcd-s3': 'true' }, {}, 'etcd', true],
+  [uploads, uploads, 'sqlite', true],
+  [uploads, { ...uploads, 'etcd-s3-retention': 0 }, 'etcd', true],
+  [uploads, { ...uploads, 'etcd-disable-snapshots': true }, 'etcd', true],
+  [uploads, { ...uploads, 'etcd-snapshot-name': 'own' }, 'etcd', true],
+  [uploads, { ...uploads, 'etcd-s3-endpoint': 'other' }, 'etcd', true],
+  [uploads, { ...uploads, 'etcd-s3-bucket': 'other' }, 'etcd', true],
+] as const)('%j after %j with %s begins to prune a folder: %s', (next, settings, datastore, expected) => {
+  expect(beginsPruning(next, [{ settings, datastore }])).toBe(expected)
 })
 
 const withKeys = { 'etcd-s3-bucket': 'b', 'etcd-s3-access-key': 'k', 'etcd-s3-secret-key': 's' }

@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto'
 import type { ServerContext } from '../api/context.js'
 import { listObjects } from '../api/objects.js'
 import { secrets } from '../api/resources.js'
@@ -42,7 +43,7 @@ export async function ensureNamespaces(context: ServerContext): Promise<void> {
         ? {
             apiVersion: 'v1',
             kind: 'Namespace',
-            metadata: { name, creationTimestamp: new Date().toISOString() },
+            metadata: { name, uid: randomUUID(), creationTimestamp: new Date().toISOString() },
             status: { phase: 'Active' },
           }
         : old,
