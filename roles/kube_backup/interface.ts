@@ -1,4 +1,5 @@
 import type { BackupCommand } from 'tsplay/roles/lib/backup/command.js'
+import type { ServerBackup } from 'tsplay/roles/lib/backup/wipe.js'
 import type { Identity } from 'tsplay/roles/lib/cluster/identity.js'
 
 export interface Params {
@@ -8,4 +9,9 @@ export interface Params {
   kube_timer_files: readonly { dest: string; content: string }[]
   /** The directory with the scripts of the timer. */
   kube_timer_scripts: string
+}
+
+export interface Results {
+  /** The backups on a host that is about to be wiped. An agent has none. */
+  kube_server_backups: { backups?: readonly ServerBackup[] }
 }

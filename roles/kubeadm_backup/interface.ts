@@ -3,8 +3,6 @@ export interface Params {
   kubeadm_verified: string
   /** The directory on the server that gets the snapshot. */
   kubeadm_saved_in: string
-  /** The servers that stay in the cluster after a removal. */
-  kubeadm_backup_keepers: readonly string[]
 }
 
 export interface Results {

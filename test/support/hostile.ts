@@ -85,6 +85,15 @@ const validArgsByModule: Readonly<Record<string, readonly object[]>> = {
   k3s_bucket_list: [{ settings: deadBucket }],
   k3s_bucket_download: [{ settings: deadBucket, name: 'a', dest: '$DIR/f' }],
   kube_schedule_state: [{ prefix: '$DIR/d' }],
+  kube_server_backups: [
+    {
+      host: 's1',
+      cluster: null,
+      places: [{ kind: 'snapshots', directory: '$DIR/d' }],
+      wiped: ['$DIR/d'],
+      has_own_schedule: false,
+    },
+  ],
   kube_space: [{ datastore: '$DIR/d', needs: [{ path: '$DIR/d' }] }],
   kube_manifest_file: [{ path: '$DIR/f' }],
   kube_held_pods: [{}],

@@ -19,15 +19,22 @@
     - include_role: { name: kubeadm_etcd, tasks_from: plan }
       vars: { kubeadm_etcd_mode: reset }
 
+- name: Fetch the newest default backup
+  hosts: <%= kubeadm_hosts %>
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  roles: [kubeadm_cluster]
+  tasks:
+    - include_role: { name: kubeadm_backup, tasks_from: before-reset }
+
 - name: Remove Kubernetes
   hosts: <%= kubeadm_hosts %>
   become: true
   gather_facts: false
   roles: [kubeadm_cluster]
   tasks:
-    - include_role: { name: kubeadm_node, tasks_from: reset }
-
-    - include_role: { name: kubeadm_backup, tasks_from: reset }
+    - import_role: { name: kubeadm_cluster, tasks_from: steps/wipe }
 
 - name: Remove etcd from its hosts
   hosts: <%= kubeadm_etcd_users %>

@@ -42,6 +42,9 @@
   loop: <%= k3sResetServices({ k3s_reset_owned_items }) %>
   when: k3s_reset_has_work
 
+- include_tasks: backups.yaml
+  when: k3s_reset_has_work
+
 - name: Remove the pods from an external container runtime
   import_role: { name: k3s_cluster, tasks_from: pods }
   when: k3s_reset_has_work && !k3s_reset_has_other_kubelet

@@ -43,7 +43,12 @@ const runs = ({ identity }: InventoryHost, { name, machine }: Departed): boolean
  * @param added the names of the former hosts
  */
 export const kubeLastRemoval = pure(
-  ({ departed, last }: Membership, hosts: readonly InventoryHost[], added: Hosts, distribution: string) => {
+  (
+    { departed, last, pruned }: Membership,
+    hosts: readonly InventoryHost[],
+    added: Hosts,
+    distribution: string,
+  ) => {
     const found = new Map(
       departed.flatMap((node) =>
         hosts
@@ -55,7 +60,9 @@ export const kubeLastRemoval = pure(
     const confirmed = [...found.values()]
     return {
       names: [
-        ...lost.filter(({ ready }) => ready).map(({ name }) => `node/${name}`),
+        ...[...lost.flatMap(({ ready, name }) => (ready ? name : [])), ...pruned].map(
+          (name) => `node/${name}`,
+        ),
         ...[...confirmed, ...last].map((host) => `host/${host}`),
       ],
       confirmed,
@@ -68,3 +75,9 @@ export const kubeLastRemoval = pure(
     }
   },
 )
+
+/** Returns the nodes that leave after the joins of `scale` or `replace`, by names as `findLeaving` takes them. */
+export const kubeLastNames = pure(({ last, pruned }: Membership): string[] => [
+  ...pruned.map((name) => `node/${name}`),
+  ...last.map((host) => `host/${host}`),
+])

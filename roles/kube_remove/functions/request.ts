@@ -1,5 +1,7 @@
 import { pure } from 'tsplay'
+import type { Results as BackupResults } from 'tsplay/roles/kube_backup/interface.js'
 import type { Results as OwnershipResults } from 'tsplay/roles/kube_cluster/interface.js'
+import { backupNotices } from 'tsplay/roles/lib/backup/wipe.js'
 import type { Hosts, HostVars } from 'tsplay/roles/lib/cluster/types.js'
 import type { LeavingNode } from 'tsplay/roles/lib/membership/leaving.js'
 import type { Change, Phase, Request } from 'tsplay/roles/lib/state/request.js'
@@ -18,7 +20,9 @@ interface Options {
 export const kubeRemovalRequest = pure(
   (
     leave: readonly LeavingNode[],
-    hostvars: HostVars<Partial<Pick<OwnershipResults, 'kube_owner'>>>,
+    hostvars: HostVars<
+      Partial<Pick<OwnershipResults, 'kube_owner'> & Pick<BackupResults, 'kube_server_backups'>>
+    >,
     options: Options,
   ): Request => {
     const { scale, earlier, force, beforeJoins } = options
@@ -40,7 +44,14 @@ export const kubeRemovalRequest = pure(
       ...earlier,
       { name: 'stay', changes: stay.map((host) => ({ host, action: 'none' })) },
       { name: 'leave', changes: leaving },
-      { name: 'wipe', changes: wiped.map((host) => ({ host, action: 'wipe' })) },
+      {
+        name: 'wipe',
+        changes: wiped.map((host) => ({
+          host,
+          action: 'wipe',
+          ...backupNotices(host, hostvars[host]!.kube_server_backups?.backups),
+        })),
+      },
     ]
     return { phases, force, beforeJoins, converges: scale !== null }
   },

@@ -1,5 +1,7 @@
 import { pure } from 'tsplay'
+import type { Results as BackupResults } from 'tsplay/roles/kube_backup/interface.js'
 import type { Results as OwnershipResults, Results } from 'tsplay/roles/kube_cluster/interface.js'
+import { backupNotices } from 'tsplay/roles/lib/backup/wipe.js'
 import { isSameCluster } from 'tsplay/roles/lib/cluster/identity.js'
 import type { Hosts, HostVars, Text } from 'tsplay/roles/lib/cluster/types.js'
 import { deletedClaims, volumeLines } from 'tsplay/roles/lib/membership/reset-volumes.js'
@@ -45,7 +47,8 @@ export const kubeResetRequest = pure(
   (
     state: State,
     hosts: Hosts,
-    hostvars: Scanned & HostVars<Partial<Pick<OwnershipResults, 'kube_owner'>>>,
+    hostvars: Scanned &
+      HostVars<Partial<Pick<OwnershipResults, 'kube_owner'> & Pick<BackupResults, 'kube_server_backups'>>>,
     { force, ...reset }: NonNullable<Request['reset']> & { force: boolean },
   ): Request => {
     const changes = hosts.map((host): Change => {
@@ -57,6 +60,7 @@ export const kubeResetRequest = pure(
         note: kubeDeletedVolumes(directoriesOf(hostvars, host)),
         condition: state.hosts[host]?.role ? undefined : 'if it has leftovers',
         exempt: 'the cluster is removed',
+        ...backupNotices(host, hostvars[host]!.kube_server_backups?.backups),
       }
     })
     const withVolumes = hosts.filter((host) => deletedClaims(directoriesOf(hostvars, host)).length > 0)

@@ -16,6 +16,8 @@
   include_role: { name: kube_cluster, tasks_from: volumes/directories }
   when: kube_owner.state !== 'unreachable'
 
+- import_role: { name: kube_backup, tasks_from: on-server }
+
 - name: Read the volumes of the cluster
   kube_volumes: { kubectl: <%= kube_kubectl %>, timeout: <%= 30 * cluster_timeout_factor %> }
   delegate_to: <%= kube_answers.findLast(({ item }) => item)?.host ?? kube_api_host ?? inventory_hostname %>

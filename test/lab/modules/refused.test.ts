@@ -174,7 +174,7 @@ const unlisted: Readonly<Record<string, string>> = {
   ]),
   ...exempt('only reads, and tells what is there', [
     ...['kube_lost_nodes', 'k3s_token_info'],
-    ...['kube_schedule_state', 'kube_silent_nodes', 'kube_former_servers'],
+    ...['kube_schedule_state', 'kube_server_backups', 'kube_silent_nodes', 'kube_former_servers'],
     ...['inspect', 'k3s_file_state', 'kube_held_pods', 'k3s_key_check', 'kube_installation'],
     ...[
       'kubeadm_cluster_settings',

@@ -170,6 +170,7 @@ const exemptModules: Readonly<Record<string, string>> = {
   kube_defragment: 'asks etcd',
   kube_evidence: 'collects evidence, and leaves out what it cannot read',
   kube_probe: 'collects evidence, and leaves out what it cannot read',
+  kube_server_backups: 'runs as root, and only reports',
   kube_schedule_state: 'runs as root, and only reports',
   kube_space: 'runs as root, and refuses only a disk that it has measured',
   k3s_bucket_list: 'asks S3',

@@ -10,7 +10,7 @@ import { eventually } from '../driver/eventually.js'
 import { latestBackup } from '../shared/backups.js'
 import { busybox, createCanaries, secret } from '../shared/canaries.js'
 import { readStatus } from '../shared/status.js'
-import { backUpOnSmallDisk, backupsOn } from './schedule.js'
+import { backUpOnSmallDisk, backupsOn, moveToOwnDisk } from './schedule.js'
 
 /** Creates a cluster, killing the run once during init and once while the second server joins. */
 export async function killed(cluster: Cluster): Promise<void> {
@@ -73,9 +73,10 @@ export async function hungKubelet(cluster: Cluster): Promise<void> {
 export async function shrink(cluster: Cluster): Promise<void> {
   const leaving = cluster.servers.slice(0, -1)
   for (const host of leaving) await backUpOnSmallDisk(cluster, host)
+  for (const host of leaving.slice(0, -1)) await moveToOwnDisk(cluster, host)
   for (const host of leaving) {
     await cluster.play('remove-node', `node=${host}`)
-    // Only the last backups of the cluster stay on a removed server.
+    // Only the backup on another mount stays on a removed server.
     assert.equal((await backupsOn(cluster, host)).length, host === leaving.at(-1) ? 1 : 0)
     cluster.setGroups(cluster.servers.slice(1), cluster.agents)
     const address = cluster.addressOf(host)

@@ -17,6 +17,13 @@ export const backUpOnSmallDisk = (cluster: Cluster, host: string): Promise<strin
     `mkdir -p ${directory} && mount -t tmpfs -o size=200M backups ${directory} && systemctl start tsplay-backup`,
   )
 
+/** Ends `backUpOnSmallDisk`. Only the backups on a server's own disk go with it. */
+export const moveToOwnDisk = (cluster: Cluster, host: string): Promise<string> =>
+  cluster.sh(
+    host,
+    `cp -a ${directory} /var/tmp/moved && umount ${directory} && mv -T /var/tmp/moved ${directory}`,
+  )
+
 /** The default timer saves a backup, but none that leaves under 20 % free. The status names that, and an ignored NetworkPolicy. */
 export async function safeDefaults(cluster: Cluster): Promise<void> {
   const [server] = cluster.servers as [string]
@@ -38,6 +45,7 @@ export async function safeDefaults(cluster: Cluster): Promise<void> {
   assert.match(textOf('network-policy'), /default\/deny/)
   await cluster.kubectl('delete networkpolicy deny')
   await cluster.sh(server, `rm ${directory}/other && systemctl reset-failed tsplay-backup`)
+  await moveToOwnDisk(cluster, server)
 }
 
 /** Checks that the timer saves backups, deletes only the cluster's old ones, and that the newest restores a deleted Secret. */

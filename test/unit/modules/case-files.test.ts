@@ -31,6 +31,7 @@ const testedElsewhere: Readonly<Record<string, readonly [why: string, test: stri
   kube_evidence: ['a node', 'test/unit/roles/status/modules.test.ts'],
   kube_probe: ['a node', 'test/unit/roles/status/modules.test.ts'],
   kube_schedule_state: ['old files', 'test/unit/roles/status/modules.test.ts'],
+  kube_server_backups: ['old files', 'test/unit/roles/status/modules.test.ts'],
   kube_space: ['a full disk', 'test/unit/roles/status/modules.test.ts'],
   k3s_bucket_list: ['a bucket', 'test/processes/roles/bucket.test.ts'],
   k3s_bucket_download: ['a bucket', 'test/processes/roles/bucket.test.ts'],

@@ -26,4 +26,3 @@ kubeadm_backup_timer_origin:
   server: <%= inventory_hostname %>
   addresses: <%= kubeadm_servers.map(host => kube_addresses[host]) %>
 kubeadm_backups: <%= kubeadmBackupList(kubeadm_servers, hostvars) %>
-kubeadm_has_other_backups: <%= (vars.kubeadm_other_backups?.results ?? []).some(result => Boolean(result.stdout)) %>

@@ -1,4 +1,13 @@
-import { mkdtempSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
+import {
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  symlinkSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
@@ -55,6 +64,21 @@ describe.each(shellNames)('under %s', (shell) => {
     })
     expect(Math.round(Number(fields.age) / 86_400)).toBe(2)
     expect(fields.problem).toContain('overdue')
+  })
+
+  it('kube_server_backups follows a link, and reads the mark of a default backup', async () => {
+    const server = mkdtempSync(join(dir, 'my server'))
+    for (const name of ['scheduled-1', 'scheduled-2', 'token-v1']) mkdirSync(join(server, name))
+    writeFileSync(join(server, 'scheduled-1/by-default'), '')
+    symlinkSync(server, `${server}-link`)
+    const { fields } = await run('kube_server_backups', {
+      ...{ host: 's1', cluster: null, wiped: [`${server}-link`], has_own_schedule: false },
+      places: [`${server}-link`, `${server}/missing`].map((directory) => ({ kind: 'sqlite', directory })),
+    })
+    expect(fields.backups).toMatchObject([
+      { path: `${realpathSync(server)}/scheduled-1`, fate: 'delete' },
+      { path: `${realpathSync(server)}/scheduled-2`, fate: 'move' },
+    ])
   })
 
   it('kube_probe reads the disks and the alarms of etcd', async () => {
