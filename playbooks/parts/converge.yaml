@@ -80,7 +80,7 @@
 - name: Drain, remove and wipe the nodes that leave last
   import_playbook: shared/remove-last.yaml
   vars: { kube_after_joins: true }
-  when: "['departed', 'old'].includes(kube_operation.removes)"
+  when: "['departed', 'old', 'surplus'].includes(kube_operation.removes)"
 
 - name: Scale CoreDNS
   import_playbook: shared/dns.yaml

@@ -16,13 +16,16 @@
     - include_role: { name: kube_remove, tasks_from: recall }
       when: [kube_operation.removes === 'departed', groups.kube_hands_over !== undefined]
 
-    # Refuses now what would stop the replacement after the joins.
-    - import_role: { name: kube_remove, tasks_from: plan }
-      vars: { cluster_remove_names: "<%= kube_membership.last.map(host => 'host/' + host) %>", kube_remove_before_joins: true }
-      when: kube_operation.removes === 'old'
+    - name: Refuse now what would stop the removals after the joins
+      when:
+        - "['old', 'surplus'].includes(kube_operation.removes)"
+        - kube_operation.removes === 'old' || kubeLastNames(kube_membership).length > 0
+      block:
+        - import_role: { name: kube_remove, tasks_from: plan }
+          vars: { cluster_remove_names: "<%= [...kube_membership.first, ...kubeLastNames(kube_membership)] %>", kube_remove_before_joins: true }
 
-    - import_role: { name: kube_remove, tasks_from: check-host }
-      when: [kube_operation.removes === 'old', kube_leaving_node !== null]
+        - import_role: { name: kube_remove, tasks_from: check-host }
+          when: kube_leaving_node !== null
 
 - name: Prepare the working nodes that leave
   hosts: "<%= groups.kube_hands_over ? kube_hosts : [] %>"

@@ -3,12 +3,19 @@
   tsplay_version: 0.9.0
 
 - name: Find the hosts of the nodes that leave
-  hosts: "<%= kube_operation.removes === 'departed' ? kube_hosts : [] %>"
+  hosts: "<%= kube_operation.removes === 'old' ? [] : kube_hosts %>"
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - meta: end_play
-      when: kube_membership.departed.length + kube_membership.last.length === 0
+    - name: End if no node is left to remove
+      when: kube_membership.departed.length + kubeLastNames(kube_membership).length === 0
+      block:
+        - name: Skip the next plays
+          group_by: { key: kube_keeps }
+          run_once: true
+          when: kube_operation.removes === 'surplus'
+
+        - meta: end_play
 
     - name: Keep the nodes after a failure
       when: "!kube_no_host_failed"
@@ -26,6 +33,11 @@
     - import_role: { name: kube_plan, tasks_from: keep }
 
     - import_role: { name: kube_remove, tasks_from: recall }
+      when: kube_operation.removes === 'departed'
+
+    - name: Assume the first removals in check mode
+      set_fact: { kube_assumed_gone: "<%= (vars.kube_removed_nodes ?? []).map(node => node.name) %>" }
+      when: [kube_operation.removes === 'surplus', ansible_check_mode]
 
     - name: Select the next plays
       group_by: { key: kube_removes }
@@ -65,7 +77,7 @@
 
     # Looks again, because the first removal has wiped the leftovers.
     - import_role: { name: kube_remove, tasks_from: find-leftovers }
-      when: kube_operation.removes === 'old'
+      when: kube_operation.removes !== 'departed'
 
 - import_playbook: remove.yaml
   when: "!groups.kube_keeps"

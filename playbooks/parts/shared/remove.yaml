@@ -9,6 +9,7 @@
   any_errors_fatal: true
   tasks:
     - import_role: { name: kube_remove, tasks_from: check-host }
+      when: kube_leaving_node !== null
 
 - name: Point the remaining nodes at another server
   hosts: <%= kube_staying %>
@@ -73,6 +74,11 @@
     - import_role: { name: kube_remove, tasks_from: report }
       vars: { kube_returning: "<%= kube_operation.reset ? kubeReturning(kube_removal.leave, kube_membership) : null %>" }
       when: ["['named', 'old'].includes(kube_operation.removes)", "!(kube_operation.reset && toBool(vars.cluster_reset_rejoin ?? false))"]
+
+    # joined.yaml has reported the first removals of scale.
+    - import_role: { name: kube_remove, tasks_from: report }
+      vars: { kube_returning: [] }
+      when: [kube_operation.removes === 'surplus', kube_after_joins]
 
     - name: Read the cluster without the removed nodes
       when: [kube_operation.changes === 'all', "!kube_after_joins"]

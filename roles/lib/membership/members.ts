@@ -11,7 +11,7 @@ import { choosePool, type PoolRequest } from './pool.js'
 import { beyondSize, type Losses, sizesProblem, spareWithoutApi } from './pool-sizes.js'
 import { chooseSuccessors, dividePool, planJoins, successorsProblem } from './replacement.js'
 import { hostsToReset, resetRounds } from './reset.js'
-import { identityProblem, planScale, type ScalePlan } from './scale.js'
+import { identityProblem, orderRemovals, planScale, type ScalePlan } from './scale.js'
 import { heldBackWarnings, nextSpares, type Presence, recordedSpares, type SpareRecord } from './spares.js'
 
 /**
@@ -62,6 +62,8 @@ export interface Membership extends ScalePlan {
   readonly first: readonly string[]
   /** The hosts of the inventory that leave after the joins, so that their pods can move to the new nodes. */
   readonly last: Hosts
+  /** The working nodes without a host that `scale` removes after the joins. */
+  readonly pruned: readonly string[]
   /** The nodes that have left the inventory. Those that work leave after the joins, too. */
   readonly departed: readonly Departed[]
   /** The nodes without a host that the firewalls must still admit. */
@@ -91,7 +93,7 @@ export interface Refused {
 
 export const emptyMembership: Membership = {
   ...{ join: [], leave: [], stay: [], idle: [], unlisted: [] },
-  ...{ first: [], last: [], departed: [], peers: [], successors: [], kept: [] },
+  ...{ first: [], last: [], pruned: [], departed: [], peers: [], successors: [], kept: [] },
   ...{ spare: [], record: null, rounds: [] },
 }
 
@@ -196,9 +198,13 @@ function scaled(request: MembershipRequest, found: Found, surplus: Surplus): Cho
   const spares = isResized ? surplus.spares.filter((host) => !groups[pool!]!.includes(host)) : surplus.spares
   const choice = resized(request, found, { ...surplus, spares })
   if ('problem' in choice) return choice
-  const { leave = [], idle = [] } = choice.members
+  const { leave = [], last = [], idle = [] } = choice.members
   const warnings = [...(choice.warnings ?? []), ...heldBackWarnings(record, spares)]
-  return withRecord({ ...choice, warnings }, record, isResized ? [...spares, ...leave, ...idle] : spares)
+  return withRecord(
+    { ...choice, warnings },
+    record,
+    isResized ? [...spares, ...leave, ...last, ...idle] : spares,
+  )
 }
 
 /** Existing nodes stay, and the last hosts without volumes leave first: see `surplusHosts`. */
@@ -217,11 +223,11 @@ function resized(
     unread: found.hosts.filter(({ identity }) => identity === null).map(({ name }) => name),
     ...{ unwanted, losses, limit: limit ?? undefined, replicas: replicas ?? undefined },
   })
-  const first = [
-    ...(request.prune ? plan.unlisted : []).map((name) => `node/${name}`),
-    ...plan.leave.map((host) => `host/${host}`),
-  ]
-  return withJoins({ ...plan, first }, request, found)
+  return withJoins(
+    { ...plan, ...orderRemovals(plan, found.nodes, found.hosts, request.prune) },
+    request,
+    found,
+  )
 }
 
 function replaced(request: MembershipRequest, found: Found): Choice | Refused {
@@ -250,7 +256,8 @@ function withJoins(
   says: readonly string[] = [],
 ): Choice | Refused {
   const { prune } = request
-  const { leave, unlisted } = plan
+  const { unlisted } = plan
+  const leave = request.removes === 'surplus' ? [...plan.leave, ...(plan.last ?? [])] : plan.leave
   const problem =
     identityProblem(plan, nodes, hosts, prune) ?? joinProblem({ ...request, nodes, join: plan.join })
   if (problem !== undefined) return { problem }

@@ -65,6 +65,32 @@ export function planScale({
   }
 }
 
+/**
+ * Divides the removals. If hosts join, the working nodes stay until then, so that their pods have a place.
+ * A node that is down, an etcd member that does not vote, and a node with the name of a new host would block the joins, and leave first.
+ */
+export function orderRemovals(
+  { join, leave, stay, unlisted }: ScalePlan,
+  nodes: readonly ClusterNode[],
+  hosts: readonly InventoryHost[],
+  prune: boolean,
+) {
+  const newNames = hosts.flatMap(({ name, identity }) => (join.includes(name) && identity?.node) || [])
+  const working = nodes.filter(
+    ({ name, ready, etcd, voter }) =>
+      join.length > 0 && ready && (voter || !etcd) && !newNames.includes(name),
+  )
+  const last = leave.filter((host) => working.some((node) => node.host === host))
+  const early = leave.filter((host) => !last.includes(host))
+  const strays = prune ? unlisted : []
+  const pruned = strays.filter((name) => working.some((node) => node.name === name))
+  const first = [
+    ...strays.filter((name) => !pruned.includes(name)).map((name) => `node/${name}`),
+    ...early.map((host) => `host/${host}`),
+  ]
+  return { first, last, pruned, leave: early, stay: [...stay, ...last] }
+}
+
 /** Returns an error message if the plan would prune or wipe something whose identity is in doubt. */
 export function identityProblem(
   { unlisted, idle }: ScalePlan,

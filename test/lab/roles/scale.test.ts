@@ -198,6 +198,34 @@ describe('a pool', () => {
   })
 })
 
+describe('a pool that takes over from another', () => {
+  const sizes = (general: number, gpu: number) => JSON.stringify({ cluster_pool_sizes: { general, gpu } })
+
+  it('keeps the old node while the new host fails, and joins first', async () => {
+    const k3s = k3sHosts(lab)
+    const dropIn = '/etc/systemd/system/k3s-agent.service.d/fails.conf'
+    k3s.write('server-3', dropIn, '[Service]\nExecStartPre=/bin/false\nRestart=no\n', 0o644)
+    expect((await scale(sizes(0, 2), 'k3s_start_timeout=5')).code).toBe(2)
+    await k3s.sh('server-3', `rm ${dropIn}; systemctl daemon-reload`)
+    expect(await nodeStatuses()).toEqual(['agent-1 Ready', 'agent-2 Ready', 'server-1 Ready'])
+    const plan = await play(inventory, 'tsplay scale', '-e', sizes(0, 2), '--check', '--output', 'plain')
+    expect(plan.output).toMatch(/1\. (join|start) gpu-2.*2\. drain and remove agent-1/s)
+    expect(errorsOf(await play(inventory, 'tsplay scale', '-e', sizes(0, 2), '--yes'))).toBe('')
+    expect(await nodeStatuses()).toEqual(['agent-2 Ready', 'gpu-2 Ready', 'server-1 Ready'])
+    expect((await lab.exec('agent-1', 'ls -d /etc/rancher')).code).not.toBe(0)
+  })
+
+  it('removes a node that is down before the joins, and a working one after them', async () => {
+    await k3sHosts(lab).sh('server-3', 'systemctl stop k3s-agent')
+    await expect.poll(nodeStatuses, { timeout: 120_000, interval: 1000 }).toContain('gpu-2 NotReady')
+    const plan = await play(inventory, 'tsplay scale', '-e', sizes(1, 0), '--check', '--output', 'plain')
+    expect(plan.output).toMatch(/1\. remove gpu-2.*3\. join agent-1.*4\. drain and remove agent-2/s)
+    expect(errorsOf(await play(inventory, 'tsplay scale', '-e', sizes(1, 0), '--yes'))).toBe('')
+    expect(await nodeStatuses()).toEqual(['agent-1 Ready', 'server-1 Ready'])
+    expect(errorsOf(await scale('pool=gpu', 'replicas=1'))).toBe('')
+  })
+})
+
 describe('a node that is missing from the inventory', () => {
   it('prevents a new host from using its name', async () => {
     const data = readInventory(lab)

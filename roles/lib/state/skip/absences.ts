@@ -63,6 +63,12 @@ export function skipProblems({ nodes }: State, absences: readonly Absence[], req
   const shrunk = request.pools.filter(
     ({ size, hosts }) => hosts.filter((host) => counted.has(host)).length > size,
   )
+  const growing = request.pools.filter(
+    ({ size, hosts }) => hosts.filter((host) => counted.has(host)).length < size,
+  )
+  const successors = skipped.filter(
+    ({ host, mayBeNode }) => !mayBeNode && growing.some(({ hosts }) => hosts.includes(host)),
+  )
   const unapproved = skipped.filter(({ host }) => request.approved?.includes(host) === false)
   return [
     ...members.flatMap(({ host, name }) => {
@@ -70,6 +76,14 @@ export function skipProblems({ nodes }: State, absences: readonly Absence[], req
       const { pool } = shrunk.find(({ hosts }) => hosts.includes(host)) ?? {}
       return pool ? needsAgent(`the pool ${pool} cannot shrink while ${name} does not respond`, name) : []
     }),
+    ...shrunk.flatMap(({ pool }) =>
+      successors.map(({ name }) =>
+        refusal(
+          `the pool ${pool} cannot shrink while ${name}, which should take its pods, does not respond`,
+          'Start the host, or lower the size of its pool',
+        ),
+      ),
+    ),
     ...unapproved.map(({ name }) =>
       refusal(`${name} no longer responds, and the approved plan does not skip it`, {
         text: 'Repeat the command',

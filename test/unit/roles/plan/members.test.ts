@@ -65,7 +65,11 @@ it.each<[Partial<MembershipRequest>, object]>([
   ],
   [
     { removes: 'surplus', prune: true },
-    { join: ['a3'], first: ['node/working', 'node/dead'] },
+    { join: ['a3'], first: ['node/dead'], pruned: ['working'] },
+  ],
+  [
+    { removes: 'surplus', groups: { server: ['s1'], old: ['a1', 'a2'], gpu: ['a3'] }, sizes: [['old', 1]] },
+    { join: ['a3'], last: ['a2'] },
   ],
   [
     { removes: 'old', pool: 'gpu', replicas: 2, old: ['a1'] },
@@ -75,8 +79,15 @@ it.each<[Partial<MembershipRequest>, object]>([
   expect(requestProblem({ ...request, ...more })).toBeUndefined()
   const choice = chooseMembers({ ...request, ...more }, found)
   if ('problem' in choice) throw new Error(String(choice.problem))
-  const { join, first, last, idle } = { ...emptyMembership, ...choice.members }
-  expect({ join, first, last, idle }).toEqual({ join: [], first: [], last: [], idle: [], ...expected })
+  const { join, first, last, pruned, idle } = { ...emptyMembership, ...choice.members }
+  expect({ join, first, last, pruned, idle }).toEqual({
+    join: [],
+    first: [],
+    last: [],
+    pruned: [],
+    idle: [],
+    ...expected,
+  })
 })
 
 it('removes no old node while a successor has not joined', () => {

@@ -89,6 +89,20 @@ describe('a pool', () => {
     expect([shrink(2, 'a1', 'a2'), shrink(1, 'a1', 'a3')]).toEqual(['', ''])
   })
 
+  it('does not shrink while the new host of another pool is skipped', () => {
+    const problemsWith = (size: number) =>
+      skip(cluster(['s1', 'a1', lost('a2', null)]), {
+        pools: [
+          { pool: 'old', size: 0, hosts: ['a1'] },
+          { pool: 'new', size, hosts: ['a2'] },
+        ],
+      }).problems
+    expect([problemsWith(1), problemsWith(0)]).toEqual([
+      expect.stringMatching(/old cannot shrink while a2/),
+      '',
+    ])
+  })
+
   it('keeps the place of a host that may be a node', () => {
     const { spec, state } = cluster(['s1', fresh('a1'), lost('a2', unlisted)])
     const groups = doubtfulFirst({ gpu: ['a1', 'a2'] }, state.nodes, inventoryHosts(spec, state))
