@@ -30,14 +30,19 @@
 
         - meta: end_play
 
-    - import_role: { name: kube_plan, tasks_from: keep }
+    - when: kube_operation.removes === 'departed'
+      block:
+        - import_role: { name: kube_plan, tasks_from: keep }
 
-    - import_role: { name: kube_remove, tasks_from: recall }
-      when: kube_operation.removes === 'departed'
+        - import_role: { name: kube_remove, tasks_from: recall }
 
-    - name: Assume the first removals in check mode
-      set_fact: { kube_assumed_gone: "<%= (vars.kube_removed_nodes ?? []).map(node => node.name) %>" }
-      when: [kube_operation.removes === 'surplus', ansible_check_mode]
+    # Only the joining hosts have the plan of the joins. It includes the first removals.
+    - name: Keep the plan so far, and assume its removals in check mode
+      set_fact:
+        kube_earlier_plans: ["<%= hostvars[kube_joining[0]].kube_plan %>"]
+        kube_assumed_gone: "<%= ansible_check_mode ? (vars.kube_removed_nodes ?? []).map(node => node.name) : [] %>"
+      run_once: true
+      when: kube_operation.removes === 'surplus'
 
     - name: Select the next plays
       group_by: { key: kube_removes }
