@@ -3,12 +3,19 @@
   tsplay_version: 0.9.0
 
 - name: Find the hosts of the nodes that leave
-  hosts: "<%= kube_operation.removes === 'departed' ? kube_hosts : [] %>"
+  hosts: "<%= kube_operation.removes === 'old' ? [] : kube_hosts %>"
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - meta: end_play
-      when: kube_membership.departed.length + kube_membership.last.length === 0
+    - name: End if no node is left to remove
+      when: kube_membership.departed.length + kubeLastNames(kube_membership).length === 0
+      block:
+        - name: Skip the next plays
+          group_by: { key: kube_keeps }
+          run_once: true
+          when: kube_operation.removes === 'surplus'
+
+        - meta: end_play
 
     - name: Keep the nodes after a failure
       when: "!kube_no_host_failed"
@@ -23,9 +30,19 @@
 
         - meta: end_play
 
-    - import_role: { name: kube_plan, tasks_from: keep }
+    - when: kube_operation.removes === 'departed'
+      block:
+        - import_role: { name: kube_plan, tasks_from: keep }
 
-    - import_role: { name: kube_remove, tasks_from: recall }
+        - import_role: { name: kube_remove, tasks_from: recall }
+
+    # Only the joining hosts have the plan of the joins. It includes the first removals.
+    - name: Keep the plan so far, and assume its removals in check mode
+      set_fact:
+        kube_earlier_plans: ["<%= hostvars[kube_joining[0]].kube_plan %>"]
+        kube_assumed_gone: "<%= ansible_check_mode ? (vars.kube_removed_nodes ?? []).map(node => node.name) : [] %>"
+      run_once: true
+      when: kube_operation.removes === 'surplus'
 
     - name: Select the next plays
       group_by: { key: kube_removes }
@@ -65,7 +82,7 @@
 
     # Looks again, because the first removal has wiped the leftovers.
     - import_role: { name: kube_remove, tasks_from: find-leftovers }
-      when: kube_operation.removes === 'old'
+      when: kube_operation.removes !== 'departed'
 
 - import_playbook: remove.yaml
   when: "!groups.kube_keeps"

@@ -33,6 +33,12 @@
     quiet: true
   when: kube_is_server && k3s_running !== null && k3s_running !== k3s_release
 
+- name: Check that the settings of the snapshots have an effect
+  kube_refuse:
+    problems: "<%= k3sSnapshotSettingProblems(k3s_settings, k3s_external_database ? 'external' : k3s_has_etcd ? 'etcd' : 'sqlite') %>"
+    outcome: Nothing was changed
+  when: kube_is_server && !k3s_keeps_settings
+
 - name: Check that a copy of the token is outside the cluster
   assert:
     code: token-copy
@@ -53,6 +59,9 @@
 
     - name: Refuse a chain that the new version ignores
       kube_refuse: { problems: "<%= k3sChainProblems(k3s_server_ca.stdout, k3s_release) %>" }
+
+- include_role: { name: k3s_cluster, tasks_from: s3/check-folder }
+  when: k3s_is_voter && !k3s_keeps_settings && k3sBeginsPruning({ ...k3s_settings, ...k3s_snapshot_settings }, k3s_servers, hostvars)
 
 # The plan itself is made once the hosts are prepared, when it is known which of them restart.
 - name: Check the quorum and the version skew
