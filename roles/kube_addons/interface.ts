@@ -1,4 +1,5 @@
 import type { Problem } from 'tsplay/kit'
+import type { PolicySupport } from 'tsplay/roles/lib/kubernetes/network-policies.js'
 import type { DnsPlan } from 'tsplay/roles/lib/objects/dns.js'
 
 export interface Params {
@@ -9,6 +10,8 @@ export interface Params {
   k3s_addons_prunes?: boolean
   k3s_addons_speaker?: string
   k3s_addons_dir?: string
+  /** Null if the pod network enforces NetworkPolicies. */
+  kube_policy_support?: PolicySupport | null
 
   /** The stage that read.yaml waits for. */
   kube_dns_stage: DnsPlan['stages'][number]

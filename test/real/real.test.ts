@@ -24,6 +24,7 @@ const entryOf = (name: keyof typeof scenarios) => registry[name]
 const isGiven: Record<Need, boolean> = {
   k3s: options.k3s !== '',
   network: options.k3s !== '' || options.flannel !== '',
+  flannel: options.flannel !== '',
   earlier: options.earlier !== '',
   tofu: pathOf('tofu') !== undefined,
 }

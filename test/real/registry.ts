@@ -4,6 +4,7 @@ import { labDir } from '../lab/paths.js'
 export const needs = {
   k3s: '--k3s FOLDER, with two releases',
   network: '--k3s FOLDER or --flannel FOLDER',
+  flannel: '--flannel FOLDER, with the image of kube-network-policies',
   earlier: '--earlier DIR, a built checkout of the last release',
   tofu: 'tofu in PATH',
 } as const
@@ -218,6 +219,10 @@ export const registry = {
     'several servers; kubeadm; packaged components other than CoreDNS',
   ),
   'vm-kubeadm': kubeadm('the steps of `vm-k3s`. Docker needs `--cri-dockerd`'),
+  'vm-policies': entry('flannel')(
+    'kube-network-policies with flannel: an interrupted creation, a join, a dropped packet, a kernel without queues, turning it off and on, a missing image',
+    'the published image; egress rules; a restore',
+  ),
   'vm-nested': entry()(
     'the lab inside that virtual machine, with the stand-in: the setup of a fresh clone, create, a reboot, a power cut, reset',
     '`npm run demo` and the lab tests, which are too slow without KVM',

@@ -2,6 +2,7 @@ cluster_manifests: null
 cluster_charts: null
 k3s_traefik_values: null
 cluster_namespaces: null
+cluster_allow_unenforced_policies: false
 cluster_addons_timeout: <%= 60 * cluster_timeout_factor %>
 cluster_addons_wait: false
 cluster_addons_wait_timeout: <%= 300 * cluster_timeout_factor %>

@@ -20,6 +20,18 @@ export const kubeCreatesCluster = pure(
   ): boolean => plan?.batches?.some(({ turns }) => turns.some(({ action }) => action === 'create')) ?? false,
 )
 
+/** Returns the argument `policy_support` of kube_objects. */
+export const k3sPolicySupport = pure((settings: Readonly<Record<string, unknown>> = {}) =>
+  String(settings['disable-network-policy']) === 'true'
+    ? {
+        own_network: settings['flannel-backend'] === 'none',
+        has_enforcer: false,
+        unfit_hosts: [],
+        remedy: 'Remove k3s_network_policy: false, or the option disable-network-policy',
+      }
+    : null,
+)
+
 /** Returns the problems of the settings for objects and charts. */
 export const kubeAddonProblems = pure(
   ({

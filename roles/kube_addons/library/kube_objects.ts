@@ -14,6 +14,7 @@ import {
 import { chartSpec } from 'tsplay/roles/lib/objects/kinds.js'
 import { uncheckedWarnings } from 'tsplay/roles/lib/objects/plan/chart-checks.js'
 import { withoutArchive } from 'tsplay/roles/lib/objects/plan/keys.js'
+import { unenforcedProblems } from 'tsplay/roles/lib/objects/plan/network-policies.js'
 import { type Forecast, type Plan, planOf } from 'tsplay/roles/lib/objects/plan/plan.js'
 import { plannedObjects, requestedObjects } from 'tsplay/roles/lib/objects/plan/text.js'
 import { execute } from 'tsplay/roles/lib/objects/run/execute.js'
@@ -22,6 +23,7 @@ import { readHandOver } from 'tsplay/roles/lib/objects/run/hand-over.js'
 import { readFirstPreviews } from 'tsplay/roles/lib/objects/run/previews.js'
 import { decryptRequest } from 'tsplay/roles/lib/objects/secrets/decrypt.js'
 import { hidingOf } from 'tsplay/roles/lib/objects/secrets/hiding.js'
+import { Cluster } from 'tsplay/roles/lib/objects/state/cluster.js'
 import { isEmptyRecord, readRecord, recordObject } from 'tsplay/roles/lib/objects/state/record.js'
 import { objectProblems } from 'tsplay/roles/lib/plan/rules/approval.js'
 import type { Extras, PlannedObject } from 'tsplay/roles/lib/plan/summary.js'
@@ -45,6 +47,11 @@ const clientOf = (host: ProbeHost, { kubectl, timeout }: RequestArgs): Client =>
   kubectl: kubectlLine(kubectl),
   timeout,
 })
+
+function refuse(problems: readonly Reason[]): void {
+  if (problems.length > 0)
+    throw new ModuleFailure(problems).coded('objects-refused').concluding('No object was changed')
+}
 
 /** Returns each warning once. */
 const shownWarnings = (warnings: readonly Reason[]): Reason[] => [
@@ -110,6 +117,7 @@ export const kubeObjects = defineModule({
     const request = requestOf(args)
     const inputs = inputDigest(request)
     if (args.record === null) {
+      if (request.creates_cluster) refuse(unenforcedProblems(request, new Cluster(), []))
       const steps = await readFirstPreviews(clientOf(host, args), request)
       const obstacles = steps.flatMap(({ chart, preview }) =>
         preview?.obstacle
@@ -136,9 +144,7 @@ export const kubeObjects = defineModule({
   diff(args, { objects, inputs, planned }): Change<Planned> | undefined {
     if (!planned) return undefined
     const { plan, forecast } = planned
-    const problems = [...plan.refusals, ...approvalProblems(args, inputs, planned)]
-    if (problems.length > 0)
-      throw new ModuleFailure(problems).coded('objects-refused').concluding('No object was changed')
+    refuse([...plan.refusals, ...approvalProblems(args, inputs, planned)])
     if (objects.length === 0 && !plan.changesRecord)
       return plan.charts.length > 0
         ? { summary: ['wait for the packaged charts'], waits: 'time', data: planned }

@@ -26,6 +26,7 @@ argument_specs:
           force_conflicts: { type: bool, default: false, description: 'With Helm 4: overwrite fields that another manager has changed.' }
           state: { type: str, choices: [present, initial, unmanaged], default: present, description: 'With initial, tsplay installs it once for each cluster. With unmanaged, it forgets the chart and leaves it installed.' }
           spec: { type: dict, default: {}, description: 'Other fields of the HelmChart spec: bootstrap, timeout, failurePolicy, authSecret, …' }
+      cluster_allow_unenforced_policies: { type: bool, default: false, description: 'Accept NetworkPolicies that nothing enforces, in cluster_manifests and in the status.' }
       k3s_traefik_values: { type: raw, context: { types: [str, dict] }, description: 'Values for the Traefik of k3s, as a mapping or as YAML text.' }
       cluster_namespaces:
         type: dict

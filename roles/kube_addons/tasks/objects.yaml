@@ -85,6 +85,7 @@
         discard_sources: <%= vars.discard_sources ?? [] %>
         rerun_jobs: <%= vars.rerun_jobs ?? [] %>
         k3s_release: "<%= k3s_addons_charts.length > 0 ? vars.k3s_release ?? null : null %>"
+        policy_support: "<%= cluster_allow_unenforced_policies ? null : kube_policy_support %>"
         creates_cluster: <%= kubeCreatesCluster(vars.kube_plan) %>
         changes_nodes: <%= kubeChangesNodes(vars.kube_plan, vars.kube_membership) %>
         checkout: <%= k3s_addons_checkout.stdout_lines ?? [] %>

@@ -1,5 +1,6 @@
 kubeadm_version: null
 kubeadm_pod_network: flannel
+kubeadm_network_policy: null
 kubeadm_pod_subnet: 10.244.0.0/16
 kubeadm_service_subnet: 10.96.0.0/12
 kubeadm_dns_domain: cluster.local

@@ -1,6 +1,7 @@
 import { defineFacts } from 'tsplay'
 import { defaultEtcdDir } from 'tsplay/roles/lib/kubeadm/documents.js'
 import { foundNode } from 'tsplay/roles/lib/kubeadm/found.js'
+import { type PolicyQueue, policyQueueScript } from 'tsplay/roles/lib/kubeadm/network-policies.js'
 import { nodeFilesScript, readTexts } from 'tsplay/roles/lib/kubeadm/node-files.js'
 import { resolverScript } from 'tsplay/roles/lib/kubeadm/resolver.js'
 import { manifestConflicts, otherManifestsScript } from 'tsplay/roles/lib/kubeadm/static-pods.js'
@@ -25,6 +26,8 @@ if [ -e /etc/kubernetes/kubelet.conf ] || [ -r /etc/kubernetes/tsplay/state ]; t
 fi
 say kubeadm_resolver
 ${resolverScript}
+say kubeadm_queue
+${policyQueueScript}
 say kubeadm_found
 kubeadm_data=$(sed -n 's/^etcd_dir //p' /etc/kubernetes/tsplay/state 2>/dev/null)
 [ ! -d "\${kubeadm_data:-${defaultEtcdDir}}/member" ] || echo data
@@ -70,6 +73,7 @@ fi`,
       ),
       has_serving_certificate: markers.includes('serving'),
       resolver: first('kubeadm_resolver') as Required<KubeadmFacts>['resolver'],
+      policy_queue: first('kubeadm_queue') as PolicyQueue,
       staged: all('kubeadm_staged'),
       missing: all('kubeadm_missing'),
       cni_files: all('kubeadm_cni').filter((name) => /\.(conf|conflist|json)$/.test(name)),

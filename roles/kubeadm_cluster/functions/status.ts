@@ -2,8 +2,11 @@ import { pure } from 'tsplay'
 import type { Results as DistributionResults } from 'tsplay/roles/kube_cluster/interface.js'
 import type { ServerAnswer } from 'tsplay/roles/lib/cluster/cluster-view.js'
 import type { Hosts, HostVars, Settings, TaskResult } from 'tsplay/roles/lib/cluster/types.js'
+import { policyProblems } from 'tsplay/roles/lib/kubeadm/network-policies.js'
 import type { HostFacts } from 'tsplay/roles/lib/kubeadm/types.js'
+import { parsePolicies } from 'tsplay/roles/lib/kubernetes/network-policies.js'
 import type { Variables as KubeadmVariables } from '../interface.js'
+import { queuesOf } from './policies.js'
 
 /** Returns the status lines of a host, for the distribution's `status` step. */
 export const kubeadmStatusText = pure(
@@ -51,10 +54,15 @@ export const kubeadmStatusMembers = pure(
         ].flatMap((problem) => (problem ? `${host}: ${problem}` : []))
       })
     const servers = input.kubeadm_has_etcd ? nodes.filter(({ server }) => server) : []
+    const isNode = (host: string): boolean => input.hostvars[host]!.facts.kubeadm.holds_ports
     return {
       agentless,
       warnings: pendingRequests(input.kubeadm_requests?.stdout_lines ?? []),
-      policies: ignoredPolicies(input.kubeadm_policies?.stdout_lines ?? [], input.kubeadm_pod_network),
+      policies: policyProblems(
+        parsePolicies(input.kubeadm_policies?.stdout_lines ?? []),
+        input.kubeadm_pod_network ?? 'flannel',
+        queuesOf(input.ansible_play_hosts.filter(isNode), input.hostvars),
+      ),
       voters: Object.fromEntries(servers.map(({ name, voter }) => [name, voter])),
       problems: [
         ...serverProblems,
@@ -76,19 +84,5 @@ function pendingRequests(lines: readonly string[]): string[] {
   return [
     `the kubelet's certificate request is pending on ${pending.map(([user]) => user.split(':')[2]).join(', ')}, so kubectl logs and exec can fail. ` +
       `Check it with kubectl describe csr, and run kubectl certificate approve ${pending.map(([, name]) => name).join(' ')}`,
-  ]
-}
-
-/** The images of the components that add NetworkPolicies to another pod network. */
-const enforcers = /kube-network-policies|kube-router|calico[/-]node|cilium|antrea/
-
-/** Names the NetworkPolicies that nothing enforces. Each line has KIND NAMESPACE/NAME IMAGES. */
-function ignoredPolicies(lines: readonly string[], network: string | undefined): string[] {
-  const rows = lines.map((line) => line.split(' '))
-  const names = rows.flatMap(([kind, name]) => (kind === 'NetworkPolicy' ? name! : []))
-  if (names.length === 0 || rows.some(([, , ...images]) => enforcers.test(images.join()))) return []
-  const listed = `${names.slice(0, 3).join(', ')}${names.length > 3 ? ` and ${names.length - 3} more` : ''}`
-  return [
-    `the pod network ${network} enforces no NetworkPolicy, so all traffic passes despite ${listed}: install kube-network-policies with cluster_manifests`,
   ]
 }

@@ -4,6 +4,7 @@ argument_specs:
     options:
       kubeadm_version: { type: str, description: 'The Kubernetes version, such as v1.37.2. Required; v1.32 or later.' }
       kubeadm_pod_network: { type: str, default: flannel, choices: [flannel, calico, bridge, none], description: 'The pod network. none: your manifests or charts install one.' }
+      kubeadm_network_policy: { type: bool, description: 'With flannel or bridge: enforce NetworkPolicies with kube-network-policies. Default: true for a new cluster, otherwise the state of the cluster.' }
       kubeadm_pod_subnet: { type: str, default: 10.244.0.0/16, description: 'The pod CIDR; two, separated by a comma, for dual-stack. Empty if the pod network assigns the addresses itself.' }
       kubeadm_service_subnet: { type: str, default: 10.96.0.0/12, description: 'The Service CIDR; two, separated by a comma, for dual-stack.' }
       kubeadm_dns_domain: { type: str, default: cluster.local, description: The DNS domain of services. }

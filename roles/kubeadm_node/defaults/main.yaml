@@ -1,5 +1,6 @@
 kubeadm_network_manifest: null
 kubeadm_calico_vxlan_mode: null
+kubeadm_network_policy_image: null
 kubeadm_helm: helm
 kubeadm_helm_version: v4.2.0
 kubeadm_helm_sha256: null

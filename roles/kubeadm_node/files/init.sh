@@ -1,5 +1,6 @@
 #!/bin/sh
-# Usage: init.sh IGNORED_CHECKS encrypt|plain
+# Usage: init.sh IGNORED_CHECKS encrypt|plain [OBJECT]
+# OBJECT is created with the cluster, so that a later run knows what an interrupted one had planned for it.
 # A retry keeps the CAs and the data of the first attempt, because that cluster may already have been used.
 systemctl daemon-reload
 systemctl enable kubelet
@@ -35,4 +36,8 @@ for attempt in 1 2 3; do
   [ "$attempt" -lt 3 ] || exit 1
 done
 wait_for_components
+create_object() {
+  printf '%s\n' "$1" | kube apply -f -
+}
+[ -z "${3-}" ] || wait_until 'the API accepts an object' create_object "$3"
 keep_manifests

@@ -27,6 +27,7 @@ for family in iptables ip6tables; do
   if "$family-save" 2>/dev/null | grep -qE -e "$rules_pattern"; then "$family-save" -c | grep -vE -e "$rules_pattern" | "$family-restore" -c; fi
 done
 for family in ip ip6; do nft delete table "$family" kube-proxy 2>/dev/null || true; done
+nft delete table inet kube-network-policies 2>/dev/null || true
 ipset list -n 2>/dev/null | grep -E '^(KUBE-|cali)' | while read -r set; do ipset destroy "$set"; done
 
 # Only Kubernetes uses containerd's k8s.io namespace, so all its images can be removed.

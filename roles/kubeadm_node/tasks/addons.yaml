@@ -13,6 +13,9 @@
     - include_tasks: addons/plugin.yaml
       when: kubeadm_default_manifests[kubeadm_pod_network] !== undefined
 
+    - include_tasks: addons/policies.yaml
+      when: kubeadmNeedsEnforcer(kubeadm_pod_network)
+
     - name: Provide Helm
       when: kubeadm_charts.length > 0 && inventory_hostname === kubeadm_api_host
       block:
@@ -29,12 +32,20 @@
         k3s_addons_helm: { kubeconfig: /etc/kubernetes/admin.conf, binary_path: <%= kubeadm_helm %> }
         k3s_addons_has_helm: <%= !ansible_check_mode || hostvars[kubeadm_api_host].kubeadm_helm_found?.stdout !== '' %>
         k3s_addons_prunes: <%= vars.kubeadm_prunes === true %>
+        kube_policy_support: <%= kubeadmPolicySupport(kubeadm_pod_network, kubeadm_enforces, ansible_play_hosts, hostvars) %>
       when: inventory_hostname === ansible_play_hosts[0]
+
+    # The manifests and charts may have brought their own kube-network-policies.
+    - include_tasks: addons/policies.yaml
+      when: kubeadm_awaits_enforcer && kubeadm_has_objects
 
     - import_tasks: addons/ready.yaml
 
     - include_tasks: addons/dns.yaml
       when: kubeadm_may_have_network && !ansible_check_mode
+
+    - include_tasks: addons/enforcement.yaml
+      when: kubeadm_awaits_enforcer && facts.kubeadm.policy_queue === 'idle'
 
 - name: List the objects and charts of a cluster that does not run yet
   when: kube_answering.length === 0 && ansible_check_mode && inventory_hostname === ansible_play_hosts[0]

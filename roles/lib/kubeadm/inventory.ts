@@ -14,6 +14,7 @@ export interface HostVariables {
   readonly kubeadm_patches: readonly Patch[]
   readonly kubeadm_files: Settings
   readonly kubeadm_pod_network: string
+  readonly kubeadm_network_policy?: boolean | null
   readonly kubeadm_pod_subnet: string
   readonly kubeadm_install: string
   readonly kubeadm_registries: RegistrySettings
@@ -140,6 +141,12 @@ export function inventoryProblems(host: HostVariables): Reason[] {
       wrongSetting(
         'kubeadm_pod_subnet',
         `kubeadm_pod_network ${network} is set up for IPv4 only: use none, and install a network with IPv6`,
+      ),
+    ((network === 'none' && host.kubeadm_network_policy === true) ||
+      (network === 'calico' && host.kubeadm_network_policy === false)) &&
+      wrongSetting(
+        'kubeadm_network_policy',
+        `kubeadm_network_policy has no effect with kubeadm_pod_network ${network}: remove it`,
       ),
     host.kubeadm_install === 'packages' &&
       Boolean(host.airgap_dir) &&

@@ -1,6 +1,7 @@
 import type { Installed, Settings, SystemFacts, Text } from '../cluster/types.js'
 import type { Manager } from '../node/manager-policies.js'
 import type { Found } from './found.js'
+import type { PolicyQueue } from './network-policies.js'
 
 /** The contents of /etc/kubernetes/tsplay/state, one "KEY VALUE" per line. Each step records its keys after it succeeds. */
 export interface NodeState {
@@ -64,6 +65,8 @@ export interface KubeadmFacts extends Installed {
    * service, `overridden` if the drop-in names /etc/resolv.conf, or null.
    */
   readonly resolver?: 'resolved' | 'inherited' | 'overridden' | null
+  /** The state of the netfilter queue of kube-network-policies. */
+  readonly policy_queue?: PolicyQueue
   /** The files in /opt/tsplay-kubeadm, as RELEASE/NAME. */
   readonly staged: readonly string[]
   readonly missing: readonly string[]

@@ -26,6 +26,8 @@ export function kubeadmVariables(state: LabState): Record<string, unknown> {
     kubeadm_version: kubeadmReleases[0],
     api_vip: labVip(state),
     kubeadm_pod_network: 'bridge',
+    // The lab has no image of kube-network-policies.
+    kubeadm_network_policy: false,
     ...(folder ? offline : {}),
     kubeadm_cluster_config: { etcd: { local: etcd }, controllerManager: leases, scheduler: leases },
     // The conntrack table and the disk are shared with the machine that runs the lab.

@@ -1,8 +1,4 @@
-import { cpSync, readdirSync } from 'node:fs'
-import { join } from 'node:path'
-import { arch } from '../../lab/kubeadm/images.js'
 import type { Lab } from '../../lab/lab.js'
-import { runOrThrow } from '../../lab/run.js'
 import { Cluster } from '../driver/cluster.js'
 import { labVariables } from '../driver/inventory.js'
 import { options } from '../driver/options.js'
@@ -11,23 +7,9 @@ import { blockedPort } from '../shared/broken.js'
 import { privateCards, vagrant } from './cards.js'
 import { blocked, subnet } from './faults.js'
 import { firewallSteps, firewalls } from './firewalls.js'
+import { withFlannel } from './flannel.js'
 
 type Steps = Scenario<Cluster>['steps']
-
-/** Returns the variables of a kubeadm cluster whose `airgap_dir` also has flannel. */
-async function withFlannel({ vars, dir }: Cluster, folder: string): Promise<Record<string, unknown>> {
-  const files = join(dir, 'files')
-  await runOrThrow('cp', ['-rs', `${vars.airgap_dir}/.`, files])
-  for (const name of readdirSync(folder).filter((each) => each.endsWith('.tar')))
-    cpSync(join(folder, name), join(files, String(vars.kubeadm_version), arch, name))
-  const manifest = join(folder, 'kube-flannel.yml')
-  return {
-    airgap_dir: files,
-    api_vip: null,
-    kubeadm_pod_network: 'flannel',
-    kubeadm_network_manifest: manifest,
-  }
-}
 
 async function configure(lab: Lab): Promise<void> {
   const cluster = new Cluster(lab)

@@ -4,6 +4,7 @@ import { options } from '../driver/options.js'
 import type { Scenario } from '../driver/scenario.js'
 import { demo, nestedSteps } from './nested.js'
 import { nodeSteps, serverSteps } from './node.js'
+import { policySteps } from './policies.js'
 
 const vm = options.kvm ? 'kvm' : 'emulated'
 const open = (lab: Lab) => new Cluster(lab)
@@ -23,6 +24,11 @@ export const vmScenarios = {
     lab: { vm, nodes: 2, servers: 1, kubeadm: true, k3s: '' },
     open,
     steps: nodeSteps('kubeadm', options['cri-dockerd']),
+  },
+  'vm-policies': {
+    lab: { vm, nodes: 2, servers: 1, kubeadm: true, k3s: '' },
+    open,
+    steps: policySteps,
   },
   'vm-nested': {
     lab: { vm, nodes: 1, servers: 0, k3s: '' },

@@ -26,6 +26,7 @@ k3s_addons_scope: "<%= kube_applies ? (vars.ansible_limit ? 'nothing' : 'all') :
 k3s_addons_files: "<%= kube_distribution === 'k3s' ? kubeFileNames(hostvars[vars.k3s_manifest_host].extra_manifests) : [] %>"
 k3s_addons_controller: >-
   <%= kube_distribution === 'k3s' ? k3sHelmController(vars.k3s_helm_controller, vars.k3s_disabled, vars.k3s_server_settings) : k3sHelmController() %>
+kube_policy_support: <%= k3sPolicySupport(vars.k3s_server_settings) %>
 
 # The archive name follows the etcd releases.
 k3s_etcdctl_name: etcd-<%= k3s_etcdctl_version %>-linux-<%= facts.arch %>

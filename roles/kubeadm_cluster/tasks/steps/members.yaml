@@ -19,20 +19,13 @@
   register: kubeadm_requests
 
 - name: List the NetworkPolicies
-  command: { argv: "<%= [...hostvars[kube_answering[0]].kubeadm_kubectl_argv, ...kubeadm_policy_query] %>" }
-  vars:
-    kubeadm_policy_query:
-      - get
-      - networkpolicies.networking.k8s.io,daemonsets.apps
-      - --all-namespaces
-      - '--output=jsonpath={range .items[*]}{.kind} {.metadata.namespace}/{.metadata.name} {.spec.template.spec.containers[*].image}{"\n"}{end}'
-      - --request-timeout=<%= 10 * cluster_timeout_factor %>s
+  command: { argv: "<%= [...hostvars[kube_answering[0]].kubeadm_kubectl_argv, ...kubeadmPolicyQuery(), `--request-timeout=${10 * cluster_timeout_factor}s`] %>" }
   delegate_to: <%= kube_answering[0] ?? inventory_hostname %>
   run_once: true
   check_mode: false
   changed_when: false
   failed_when: false
-  when: kube_answering.length > 0 && ['flannel', 'bridge'].includes(kubeadm_pod_network)
+  when: kube_answering.length > 0 && kubeadm_pod_network !== 'calico' && !toBool(vars.cluster_allow_unenforced_policies ?? false)
   register: kubeadm_policies
 
 - name: Collect the status of the etcd members

@@ -14,6 +14,10 @@
       diff: false
       when: kubeadm_network_manifest === null && kubeadm_is_download
 
+- name: List the image for NetworkPolicies
+  set_summary: { title: Image for NetworkPolicies to mirror, lines: [<%= kubeadm_policy_image %>] }
+  when: kubeadm_enforcer_mark !== ''
+
 - include_role: { name: kube_cluster, tasks_from: download }
   vars:
     kube_downloads: >-

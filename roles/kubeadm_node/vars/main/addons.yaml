@@ -10,6 +10,13 @@ kubeadm_is_download: <%= /^https?:/.test(kubeadm_manifest_source) %>
 kubeadm_manifest_text: >-
   <%= kubeadm_is_download ? vars.kubeadm_network_download.content : readFile(kubeadm_manifest_source.replace(/^(?!\/)/, inventory_dir + '/')) %>
 
+kubeadm_policy_image: <%= kubeadm_network_policy_image ?? `${kubeadm_image_repository}/networking/kube-network-policies:v1.2.0` %>
+kubeadm_enforcer_mark: <%= kubeadmEnforcerMark(kubeadm_pod_network, kubeadm_network_policy) %>
+# Without an API, only a new cluster has the enforcer for certain.
+kubeadm_enforces: <%= vars.kubeadm_enforcer?.runs ?? kubeadm_enforcer_mark !== '' %>
+kubeadm_awaits_enforcer: <%= !ansible_check_mode && kubeadm_enforces %>
+
 kubeadm_charts: <%= vars.cluster_charts ?? [] %>
-kubeadm_may_have_network: <%= kubeadm_pod_network !== 'none' || kubeadm_charts.length + (vars.cluster_manifests ?? []).length > 0 %>
+kubeadm_has_objects: <%= kubeadm_charts.length + (vars.cluster_manifests ?? []).length > 0 %>
+kubeadm_may_have_network: <%= kubeadm_pod_network !== 'none' || kubeadm_has_objects %>
 kubeadm_helm_archive: <%= kubeadmHelmArchive(kubeadm_helm_version, facts.arch, kubeadm_helm_sha256) %>

@@ -66,6 +66,16 @@ export const requestArgs = z.strictObject({
     .nullable()
     .default(null)
     .describe('The version of k3s, which decides what a HelmChart can have.'),
+  policy_support: z
+    .strictObject({
+      own_network: bool.describe('Whether the user provides the pod network.'),
+      has_enforcer: bool.describe('Whether tsplay runs kube-network-policies.'),
+      unfit_hosts: z.array(text).describe('The hosts whose kernel cannot run it.'),
+      remedy: text.describe('How to get enforcement.'),
+    })
+    .nullable()
+    .default(null)
+    .describe('If set, a new NetworkPolicy is refused unless something enforces it.'),
   creates_cluster: bool.default(false).describe('Whether the run creates the cluster.'),
   changes_nodes: bool.default(false).describe('Whether the run also joins, restarts or removes a node.'),
   checkout: z

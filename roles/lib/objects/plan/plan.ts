@@ -14,6 +14,7 @@ import { ciphertextWarnings } from './former-ciphertext.js'
 import { fieldProblems, inputProblems, inputWarnings } from './inputs.js'
 import { uninstallWarnings } from './leaving-charts.js'
 import { someOf } from './names.js'
+import { unenforcedProblems } from './network-policies.js'
 import { type Entries, entriesOf } from './ownership.js'
 import { policyWarnings } from './policy.js'
 import type { Deletion, Removals } from './removal/decide.js'
@@ -30,6 +31,8 @@ export interface Forecast extends Situation {
   readonly writes: readonly Write[]
   readonly steps: readonly ChartStep[]
   readonly crds?: readonly ChartCrds[]
+  /** The images of the DaemonSets, if a new NetworkPolicy depends on them. */
+  readonly daemonImages?: readonly string[]
 }
 
 /** The steps of a run, in their order. */
@@ -206,6 +209,7 @@ export function planOf(forecast: Forecast): Plan {
     refusals: [
       ...inputProblems(forecast, entries),
       ...fieldProblems(forecast),
+      ...unenforcedProblems(request, cluster, forecast.daemonImages ?? []),
       ...refusals,
       ...checked.refusals,
       ...crds.refusals,

@@ -1,11 +1,13 @@
 import { type Client, getKind } from '../../kubernetes/client.js'
 import type { KubeObject } from '../../kubernetes/manifest.js'
+import { readPolicies } from '../../kubernetes/network-policies.js'
 import { exposedCharts } from '../handover/detached.js'
 import type { Request } from '../input/request.js'
 import { isChart } from '../kinds.js'
 import { planCharts, runsHelm } from '../plan/charts.js'
 import { hasExpired } from '../plan/expiring-jobs.js'
 import { ignoredPaths, withLiveFields } from '../plan/fields.js'
+import { doubtfulPolicies } from '../plan/network-policies.js'
 import { entriesOf } from '../plan/ownership.js'
 import type { Forecast } from '../plan/plan.js'
 import { objectsWithPolicy, packagedConfigs } from '../plan/policy.js'
@@ -90,5 +92,6 @@ export async function readForecast(
   ])
   if (request.objects.some(setsReplicas))
     cluster.add((await getKind(client, ['horizontalpodautoscalers.autoscaling', '--all-namespaces'])) ?? [])
-  return { ...situation, objects, writes, steps, crds }
+  const daemonImages = doubtfulPolicies(request, cluster).length > 0 ? (await readPolicies(client)).images : []
+  return { ...situation, objects, writes, steps, crds, daemonImages }
 }
