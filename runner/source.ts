@@ -154,6 +154,6 @@ export interface Decryption {
   open(name: string, text: string): string
   /** Masks values in all output. Of a whole file, the names of hosts and some common words stay visible. */
   mask(revealed: { readonly values: readonly string[]; readonly isFile: boolean }): void
-  /** Returns the values of the encrypted variables that the run has read. */
+  /** Returns the values of the encrypted and secret variables that the run has read. */
   variables(): string[]
 }

@@ -28,7 +28,14 @@ export interface ControllerFactory {
   variables(request: VarsRequest, task: Task, playbookDir: string): IncludedVars
 }
 
-export function createControllers(files: Files, digests: Digests): ControllerFactory {
+/** @param secretValues the texts in the variables that are declared as secret */
+export function createControllers(
+  files: Files,
+  digests: Digests,
+  secretValues: ReadonlySet<string>,
+): ControllerFactory {
+  const { decryption: ofFiles } = files
+  const decryption = ofFiles && { ...ofFiles, variables: () => [...ofFiles.variables(), ...secretValues] }
   const compiled = fileMemo<Compiled>(files)
   const included = fileMemo<IncludedVars>(files)
   const template = (path: string, syntax: Syntax, isTaskInJinja: boolean): Compiled =>
@@ -61,7 +68,7 @@ export function createControllers(files: Files, digests: Digests): ControllerFac
         return content ? Promise.resolve(digestOf(content)) : encrypted.digest(path)
       },
       isSecret: isVaultFile,
-      decryption: files.decryption,
+      decryption,
       encrypted,
       outputDirectory: dialectOf(task.span).fetchesBesidePlaybook ? playbookDir : undefined,
       render(path, { syntax = {}, src, dest } = {}) {

@@ -28,6 +28,7 @@ import { skippedHosts } from './run-inventory.js'
 import { hostsIn, shardName } from './shard/split.js'
 import { connectionPasswords, hideVariables } from './task/redact.js'
 import { taskScope } from './variables/scope.js'
+import { secretValuesOf } from './variables/secrets.js'
 
 /**
  * Runs every play. Errors that can be detected without a host are reported first, such as a pattern that matches nothing
@@ -141,7 +142,7 @@ async function runPlays(
   shared: Shared,
 ): Promise<boolean> {
   const { plays } = run.plan
-  const controllers = createControllers(shared.files, shared.digests)
+  const controllers = createControllers(shared.files, shared.digests, secretValuesOf(run.redactor))
   let passes: Pass[] | undefined
   for (const [index, { playbook, pass }] of plays.entries()) {
     const previous = plays[index - 1]

@@ -26,7 +26,7 @@
 
     - include_role: { name: k3s_service, tasks_from: first-pods }
       vars:
-        k3s_awaited_charts: "<%= k3s_checks_network_early ? k3sHelmController(k3s_helm_controller, k3s_disabled, k3s_server_settings).charts : [] %>"
+        k3s_awaited_charts: "<%= k3s_checks_network_early ? k3sHelmController(k3s_helm_controller, k3s_disabled, k3s_server_settings, k3s_release).charts : [] %>"
       when: [*all, "k3sNewNodes(ansible_play_hosts, hostvars).length > 0"]
 
     - include_role: { name: kube_addons, tasks_from: asked }

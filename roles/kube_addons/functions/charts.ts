@@ -1,6 +1,7 @@
 import { pure } from 'tsplay'
 import { combine, type Problem, wrongSetting } from 'tsplay/kit'
 import { kubeInventoryPath } from 'tsplay/roles/kube_common/functions/paths.js'
+import { minorOf } from 'tsplay/roles/lib/cluster/releases.js'
 import { inBothPlaces } from 'tsplay/roles/lib/objects/chart/traefik-keys.js'
 import { type ChartItem as Chart, withChartFiles } from 'tsplay/roles/lib/objects/input/chart-files.js'
 import { parseValues, valuesOf } from 'tsplay/roles/lib/objects/input/scalars.js'
@@ -85,6 +86,16 @@ export const k3sTraefikValues = pure(({ k3s_traefik_values: values }: { k3s_trae
     : [helmObject('values of Traefik', 'HelmChartConfig', 'traefik', { valuesContent: traefikText(values) })],
 )
 
+/** Whether one of the sources may have an object for the Helm controller. */
+export const kubeHasHelmObjects = pure(
+  (
+    sources: readonly { readonly objects: readonly { kind: string }[]; readonly ciphertext?: string }[],
+  ): boolean =>
+    sources.some(
+      ({ objects, ciphertext }) => ciphertext || objects.some(({ kind }) => kind.startsWith('HelmChart')),
+    ),
+)
+
 /** Converts an item of `cluster_charts` to arguments for the Helm of a server. */
 export const kubeHelmArguments = pure(
   ({
@@ -126,12 +137,15 @@ export const k3sHelmController = pure(
     isEnabled: boolean = false,
     disabled: readonly string[] = [],
     settings: Readonly<Record<string, unknown>> = {},
+    release: string | null = null,
   ) => {
     const runs = isEnabled && String(settings['disable-helm-controller']) !== 'true'
-    const hasTraefik = ![disabled, settings.disable]
-      .join()
-      .split(/\s*,\s*/)
-      .includes('traefik')
-    return { runs, charts: runs && hasTraefik ? ['traefik-crd', 'traefik'] : [] }
+    const off = [disabled, settings.disable].join().split(/\s*,\s*/)
+    const hasGatewayCrds = release !== null && minorOf(release) >= 37 && !off.includes('gateway-api-crd')
+    const charts = [
+      ...(hasGatewayCrds ? ['gateway-api-crd'] : []),
+      ...(off.includes('traefik') ? [] : ['traefik-crd', 'traefik']),
+    ]
+    return { runs, charts: runs ? charts : [] }
   },
 )

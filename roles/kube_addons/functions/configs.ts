@@ -3,7 +3,6 @@ import { isOlder } from 'tsplay/roles/lib/cluster/releases.js'
 import type { KubeObject } from 'tsplay/roles/lib/kubernetes/manifest.js'
 import { objectsOf } from 'tsplay/roles/lib/objects/input/request.js'
 import {
-  addonOf,
   chartSpec,
   configOf,
   firstConfigsFile,
@@ -80,22 +79,13 @@ export const kubeFirstConfigs = pure(
     release: string | null,
     requested: readonly KubeObject[],
     ofFiles: readonly KubeObject[],
-  ): string =>
-    charts
-      .flatMap((name) => {
-        const found = configFor(name, requested)
-        // The Job would wait for its Secrets.
-        const own = chartSpec(found).valuesSecrets ? undefined : found
-        if (configFor(name, ofFiles) || (!own && hasRetry(release))) return []
-        const spec = { failurePolicy: hasRetry(release) ? 'retry' : 'abort', ...chartSpec(own) }
-        const config = { ...(own ?? configOf(packagedChart(name))), spec }
-        const annotations = {
-          ...config.metadata.annotations,
-          // kube_addons knows its objects by this mark, which k3s sets too.
-          'objectset.rio.cattle.io/owner-name': addonOf(firstConfigsFile).metadata.name,
-          'kubectl.kubernetes.io/last-applied-configuration': JSON.stringify(config),
-        }
-        return `---\n${JSON.stringify({ ...config, metadata: { ...config.metadata, annotations } })}\n`
-      })
-      .join(''),
+  ): KubeObject[] =>
+    charts.flatMap((name) => {
+      const found = configFor(name, requested)
+      // The Job would wait for its Secrets.
+      const own = chartSpec(found).valuesSecrets ? undefined : found
+      if (configFor(name, ofFiles) || (!own && hasRetry(release))) return []
+      const spec = { failurePolicy: hasRetry(release) ? 'retry' : 'abort', ...chartSpec(own) }
+      return { ...(own ?? configOf(packagedChart(name))), spec }
+    }),
 )

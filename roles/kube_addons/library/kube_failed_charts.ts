@@ -4,6 +4,7 @@ import { kubectl, kubectlLine } from 'tsplay/roles/lib/kubernetes/args.js'
 import { type Client, getObjects } from 'tsplay/roles/lib/kubernetes/client.js'
 import type { KubeObject } from 'tsplay/roles/lib/kubernetes/manifest.js'
 import {
+  configOf,
   isChartConfig,
   isHelmChart,
   isRelease,
@@ -81,7 +82,7 @@ export const kubeFailedCharts = defineModule({
       const error = job && release?.status !== 'failed' ? await jobError(client, job) : undefined
       // Helm's error may quote a value. Only a run that decrypts it can mask it.
       reasons.push(
-        isEncrypted(chart) || hasSecretValues(chart)
+        isEncrypted(chart) || [chart, cluster.get(configOf(chart)) ?? chart].some(hasSecretValues)
           ? refusal(`${cluster.labelOf(chart)} has failed`, { text: "Show Helm's error", command: 'plan' })
           : unfinishedProblem({ chart, state: 'failed' }, cluster, error),
       )

@@ -23,6 +23,7 @@ import { readHandOver } from 'tsplay/roles/lib/objects/run/hand-over.js'
 import { readFirstPreviews } from 'tsplay/roles/lib/objects/run/previews.js'
 import { decryptRequest } from 'tsplay/roles/lib/objects/secrets/decrypt.js'
 import { hidingOf } from 'tsplay/roles/lib/objects/secrets/hiding.js'
+import { exposureProblems } from 'tsplay/roles/lib/objects/secrets/recognized.js'
 import { Cluster } from 'tsplay/roles/lib/objects/state/cluster.js'
 import { isEmptyRecord, readRecord, recordObject } from 'tsplay/roles/lib/objects/state/record.js'
 import { objectProblems } from 'tsplay/roles/lib/plan/rules/approval.js'
@@ -117,7 +118,11 @@ export const kubeObjects = defineModule({
     const request = requestOf(args)
     const inputs = inputDigest(request)
     if (args.record === null) {
-      if (request.creates_cluster) refuse(unenforcedProblems(request, new Cluster(), []))
+      if (request.creates_cluster)
+        refuse([
+          ...unenforcedProblems(request, new Cluster(), []),
+          ...exposureProblems(request, new Cluster()),
+        ])
       const steps = await readFirstPreviews(clientOf(host, args), request)
       const obstacles = steps.flatMap(({ chart, preview }) =>
         preview?.obstacle

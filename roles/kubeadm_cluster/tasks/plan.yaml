@@ -1,6 +1,9 @@
 - include_role: { name: kubeadm_node, tasks_from: addons/fetch }
   when: kubeadm_mode === 'cluster' && ['flannel', 'calico'].includes(kubeadm_pod_network)
 
+- include_role: { name: firewall, tasks_from: check-proxy }
+  when: kubeadm_mode === 'upgrade' && kubeadm_proxy_config.mode === 'nftables'
+
 - import_tasks: wake.yaml
 
 - include_role: { name: kubeadm_cluster, tasks_from: adopt/check }

@@ -12,7 +12,9 @@ export const kubeadmPolicyPlan = defineModule({
     description:
       'Runs on a server. Returns the objects that must be `present` and `absent`, whether the enforcer then `runs`, and the ' +
       '`risks` for existing policies. Changes nothing.',
-    examples: ['- kubeadm_policy_plan: { wanted: true, image: example.com/enforcer:v1 }\n  register: planned'],
+    examples: [
+      '- kubeadm_policy_plan: { wanted: true, image: example.com/enforcer:v1 }\n  register: planned',
+    ],
   },
   args: z.strictObject({
     wanted: bool.nullable().default(null).describe('Without a value, the cluster keeps its choice.'),
@@ -26,7 +28,12 @@ export const kubeadmPolicyPlan = defineModule({
     const [account] = await getObjects(client, [enforcerAccount])
     const choice = wanted ?? (creates || account !== undefined)
     const unread = { policies: [], hasOurs: false, images: [] }
-    return planEnforcer(choice, image, choice || account ? await readPolicies(client) : unread, Boolean(account))
+    return planEnforcer(
+      choice,
+      image,
+      choice || account ? await readPolicies(client) : unread,
+      Boolean(account),
+    )
   },
   neverChanges: true,
   diff: () => undefined,

@@ -8,7 +8,7 @@ const chartLabel = 'helmcharts.helm.cattle.io/chart'
 const packagedLabels: Readonly<Record<string, RegExp>> = {
   'k8s-app': /^(kube-dns|metrics-server)$/,
   app: /^local-path-provisioner$/,
-  [chartLabel]: /^traefik(-crd)?$/,
+  [chartLabel]: /^(traefik|traefik-crd|gateway-api-crd)$/,
   'svccontroller.k3s.cattle.io/svcname': /./,
 }
 
@@ -24,7 +24,7 @@ export interface FirstPods {
   readonly due: readonly string[]
 }
 
-/** Judges the pods of kube-system on new nodes. Traefik's Job would fail and back off before the Job of its CRDs has finished. */
+/** Judges the pods of kube-system on new nodes. Traefik's Job would fail and back off before the Jobs of its CRDs have finished. */
 export function firstPods(pods: readonly KubeObject[], nodes: readonly string[]): FirstPods {
   const waiting = pods.filter(
     (pod) =>
@@ -35,7 +35,9 @@ export function firstPods(pods: readonly KubeObject[], nodes: readonly string[])
       !pod.metadata.deletionTimestamp,
   )
   const lacksCrds = pods.some(
-    (pod) => labelsOf(pod)[chartLabel] === 'traefik-crd' && ['Pending', 'Running'].includes(phaseOf(pod)),
+    (pod) =>
+      /^(traefik|gateway-api)-crd$/.test(labelsOf(pod)[chartLabel] ?? '') &&
+      ['Pending', 'Running'].includes(phaseOf(pod)),
   )
   const due = waiting.filter((pod) => !lacksCrds || labelsOf(pod)[chartLabel] !== 'traefik')
   const namesOf = (some: readonly KubeObject[]) => some.map(({ metadata }) => metadata.name)

@@ -60,7 +60,11 @@ function daemonSet(image: string): KubeObject {
     image,
     command: ['/bin/netpol'],
     // By default, the metrics would take a port on all addresses of the host.
-    args: ['--hostname-override=$(NODE_NAME)', `--nfqueue-id=${queueId}`, '--metrics-bind-address=127.0.0.1:0'],
+    args: [
+      '--hostname-override=$(NODE_NAME)',
+      `--nfqueue-id=${queueId}`,
+      '--metrics-bind-address=127.0.0.1:0',
+    ],
     env: [{ name: 'NODE_NAME', valueFrom: { fieldRef: { fieldPath: 'spec.nodeName' } } }],
     resources: { requests: { cpu: '50m', memory: '50Mi' } },
     securityContext: { privileged: true },
@@ -113,7 +117,10 @@ export function planEnforcer(
     : `tsplay will no longer enforce ${someOf(policies)}`
   return {
     present: isWanted ? [...grants, ...(runs ? [enforcer] : [])] : [],
-    absent: [...(hasOurs && !runs ? [enforcer] : []), ...(hasAccount && !isWanted ? grants.toReversed() : [])],
+    absent: [
+      ...(hasOurs && !runs ? [enforcer] : []),
+      ...(hasAccount && !isWanted ? grants.toReversed() : []),
+    ],
     runs,
     risks: policies.length > 0 && runs !== hasOurs && !hasUsersCopy ? [effect] : [],
   }

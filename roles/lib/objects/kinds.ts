@@ -64,6 +64,8 @@ export interface ChartSpec {
   readonly repo?: string
   readonly chartContent?: string
   readonly valuesContent?: string
+  readonly values?: Readonly<Record<string, unknown>>
+  readonly set?: Readonly<Record<string, unknown>>
   readonly version?: string
   readonly targetNamespace?: string
   readonly createNamespace?: boolean

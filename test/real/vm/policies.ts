@@ -37,7 +37,9 @@ const expectClients = (cluster: Cluster, expected: readonly string[]): Promise<v
     const address = await cluster.kubectl("get pod web -o 'jsonpath={.status.podIP}'")
     const reached: string[] = []
     for (const pod of ['friend', 'stranger'])
-      reached.push(await cluster.kubectl(`exec ${pod} -- sh -c '! nc -w 10 ${address} 80 -e true || hostname'`))
+      reached.push(
+        await cluster.kubectl(`exec ${pod} -- sh -c '! nc -w 10 ${address} 80 -e true || hostname'`),
+      )
     assert.deepEqual(reached.filter(Boolean), expected)
   }, patience)
 
@@ -66,7 +68,11 @@ async function joinGuest(cluster: Cluster): Promise<void> {
   cluster.setAgents([guest])
   cluster.setHostVars(guest, { node_prep_swap_off: true })
   await cluster.play('cluster')
-  const pods = { web: [guest, 'httpd -f'], friend: ['server-1', 'sleep 86399'], stranger: ['server-1', 'sleep 86399'] }
+  const pods = {
+    web: [guest, 'httpd -f'],
+    friend: ['server-1', 'sleep 86399'],
+    stranger: ['server-1', 'sleep 86399'],
+  }
   for (const [name, [nodeName, command]] of Object.entries(pods))
     await cluster.kubectl(
       `run ${name} --image=${cluster.vars.cluster_verify_image} --overrides='${JSON.stringify({ spec: { nodeName } })}' --command -- ${command}`,

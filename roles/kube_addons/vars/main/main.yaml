@@ -24,8 +24,13 @@ k3s_addons_traefik: <%= k3sTraefikValues({ k3s_traefik_values }) %>
 # With --limit, apply.yaml deletes no object, because the hosts that request it may be outside the limit.
 k3s_addons_scope: "<%= kube_applies ? (vars.ansible_limit ? 'nothing' : 'all') : k3s_addons_requested || k3s_addons_prunes ? 'objects' : 'nothing' %>"
 k3s_addons_files: "<%= kube_distribution === 'k3s' ? kubeFileNames(hostvars[vars.k3s_manifest_host].extra_manifests) : [] %>"
+# The version of the API server when the objects are written.
+k3s_addons_release: >-
+  <%= kubeHasHelmObjects([...k3s_addons_traefik, ...k3s_addons_charts, ...k3s_addons_manifests])
+    ? (kubeChangesNodes(vars.kube_plan, vars.kube_membership) ? null : hostvars[k3s_addons_speaker].k3s_running) ?? vars.k3s_release ?? null
+    : null %>
 k3s_addons_controller: >-
-  <%= kube_distribution === 'k3s' ? k3sHelmController(vars.k3s_helm_controller, vars.k3s_disabled, vars.k3s_server_settings) : k3sHelmController() %>
+  <%= kube_distribution === 'k3s' ? k3sHelmController(vars.k3s_helm_controller, vars.k3s_disabled, vars.k3s_server_settings, vars.k3s_release) : k3sHelmController() %>
 kube_policy_support: <%= k3sPolicySupport(vars.k3s_server_settings) %>
 
 # The archive name follows the etcd releases.

@@ -1,9 +1,12 @@
+# The image and the VXLAN mode of the running Calico.
+kubeadm_calico_state: <%= (vars.kubeadm_running_calico?.stdout ?? '').split('|') %>
+kubeadm_calico: <%= kubeadmCalicoManifest(kubeadm_calico_state[0]) %>
 kubeadm_default_manifests:
   flannel: https://github.com/flannel-io/flannel/releases/download/v0.28.4/kube-flannel.yml
-  calico: https://raw.githubusercontent.com/projectcalico/calico/v3.31.2/manifests/calico-vxlan.yaml
+  calico: <%= kubeadm_calico.url %>
 kubeadm_manifest_digests:
   flannel: d078019743c5e0194ce965125fc80ef00af0c1661ec9e12396311f1cfec860a2
-  calico: 4be1e091e5ac0d4725aac465bd72fbc7078046340099babe52f5174d14686999
+  calico: <%= kubeadm_calico.sha256 %>
 kubeadm_manifest_source: >-
   <%= kubeadm_network_manifest ?? kubeadmDefaultManifest(kubeadm_default_manifests[kubeadm_pod_network], vars.airgap_dir ?? null, inventory_dir) %>
 kubeadm_is_download: <%= /^https?:/.test(kubeadm_manifest_source) %>

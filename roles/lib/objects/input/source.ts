@@ -47,7 +47,14 @@ export const source = z.strictObject({
   ignore_fields: ignoredFields.optional().describe('The fields that are set only in a new object.'),
   ciphertext: z.string().optional().describe('The text of an encrypted manifest, in place of `objects`.'),
   ...secretFields,
-  chart_secrets: z.array(kubeObject).optional().describe('The Secrets of its HelmChart.'),
+  chart_secrets: z
+    .array(kubeObject)
+    .optional()
+    .describe('The Secrets of its HelmCharts and HelmChartConfigs.'),
+  exposed: z
+    .array(z.strictObject({ object: kubeObject, in_values: bool, secrets: z.array(z.string()) }))
+    .optional()
+    .describe('The secrets that are plain text in these. The module sets them.'),
   update_crds: bool.optional().describe('Apply the `crds/` of its chart.'),
 })
 

@@ -4,6 +4,7 @@ import { detachedCharts, lateDetachRisks, revertRisks } from '../handover/detach
 import { mismatchProblems } from '../handover/recorded.js'
 import type { Request } from '../input/request.js'
 import { isChart } from '../kinds.js'
+import { exposureProblems } from '../secrets/recognized.js'
 import type { Write } from '../state/dry-run.js'
 import type { AddonRecord, Entry } from '../state/record.js'
 import { checkCharts } from './chart-checks.js'
@@ -209,6 +210,7 @@ export function planOf(forecast: Forecast): Plan {
     refusals: [
       ...inputProblems(forecast, entries),
       ...fieldProblems(forecast),
+      ...exposureProblems(request, cluster),
       ...unenforcedProblems(request, cluster, forecast.daemonImages ?? []),
       ...refusals,
       ...checked.refusals,

@@ -11,6 +11,8 @@ import {
   isHelmChart,
   packagedChart,
 } from '../kinds.js'
+import { hasSecretValues, withInlineValues } from '../secrets/chart-secrets.js'
+import { inlineValues } from '../secrets/recognized.js'
 import type { Cluster } from '../state/cluster.js'
 import type { Entry } from '../state/record.js'
 import { configuredChart } from './leaving-charts.js'
@@ -43,8 +45,16 @@ export function heldAt(chart: KubeObject, version: string | undefined): KubeObje
   return { ...chart, metadata: { ...chart.metadata, annotations }, spec: { ...chartSpec(chart), version } }
 }
 
-/** A new policy makes Helm upgrade the chart. It keeps its installed version until the user next changes it. */
-function withHeldVersion(chart: KubeObject, cluster: Cluster): KubeObject {
+/** Whether the values of a chart go into a Secret, and stay the same. */
+function movesValues(chart: KubeObject, live: KubeObject, { request, cluster }: Situation): boolean {
+  if (!hasSecretValues(chart) || hasSecretValues(live)) return false
+  const inline = withInlineValues(chart, cluster.indexOf(request.chartSecrets))
+  return isDeepStrictEqual(inlineValues(inline), inlineValues(live))
+}
+
+/** A new policy or place of the values makes Helm upgrade the chart. It keeps its installed version until the user next changes it. */
+function withHeldVersion(chart: KubeObject, situation: Situation): KubeObject {
+  const { cluster } = situation
   const live = cluster.get(chart)
   const spec = chartSpec(chart)
   const installed = cluster.releaseOf(chart)?.chart.version
@@ -58,6 +68,14 @@ function withHeldVersion(chart: KubeObject, cluster: Cluster): KubeObject {
     // A large object has no annotation of kubectl.
     (lastApplied(live) ? isDeepStrictEqual(lastApplied(live)?.spec, held.spec) : covers(held, live))
   if (isHeld) return held
+  const asked = { ...before, version: live.metadata.annotations?.[heldAnnotation] ?? before.version ?? '' }
+  if (
+    movesValues(chart, live, situation) &&
+    asked.chart === spec.chart &&
+    asked.repo === spec.repo &&
+    asked.version === requested
+  )
+    return heldAt(chart, installed ?? before.version)
   return isSameChart && before.failurePolicy !== spec.failurePolicy ? heldAt(chart, installed) : chart
 }
 
@@ -95,7 +113,7 @@ export function objectsWithPolicy(situation: Situation, { dropped }: Entries): K
       chartSpec(object).failurePolicy ??
       (chart ? (chartSpec(chart).failurePolicy ?? 'abort') : inheritedPolicy(object, cluster))
     const safe = { ...object, spec: { ...chartSpec(object), failurePolicy } }
-    return isHelmChart(object) ? withHeldVersion(safe, cluster) : safe
+    return isHelmChart(object) ? withHeldVersion(safe, situation) : safe
   })
 }
 
@@ -109,7 +127,9 @@ export function packagedConfigs(situation: Situation): KubeObject[] {
     ...request.unmanaged,
     ...fileObjects(situation),
   ])
-  return request.packaged.map(packagedChart).flatMap((chart) => {
+  // That chart has always had `retry`, and may not exist yet when an upgrade is planned.
+  const names = request.packaged.filter((name) => name !== 'gateway-api-crd')
+  return names.map(packagedChart).flatMap((chart) => {
     const config = configOf(chart)
     const live = cluster.get(config)
     const failurePolicy = inheritedPolicy(config, cluster)

@@ -3,8 +3,8 @@ import type { PlannedObject } from '../../plan/summary.js'
 import type { Setting } from '../../state/request.js'
 import { inlineOrigin, originOf } from '../input/origin.js'
 import { isApplied, objectsOf, type Request } from '../input/request.js'
-import { chartSpec, isBase, isChart, isData, isHelmChart, releaseOf } from '../kinds.js'
-import { withInlineValues } from '../secrets/chart-secrets.js'
+import { chartSpec, configOf, isBase, isChart, isData, isHelmChart, releaseOf } from '../kinds.js'
+import { hasSecretValues, secretsOfChart, withInlineValues } from '../secrets/chart-secrets.js'
 import { type Hide, hidingOf } from '../secrets/hiding.js'
 import { Cluster } from '../state/cluster.js'
 import type { Write } from '../state/dry-run.js'
@@ -57,12 +57,16 @@ function chartNote(step: ChartStep, cluster: Cluster): string | undefined {
   return before && after && before !== after ? `${before} → ${after}` : after
 }
 
-function chartKeys({ chart, host, writes }: ChartStep, cluster: Cluster, hide: Hide | undefined): Setting[] {
-  if (host)
-    return host.values ? changedKeys({ values: host.values.before }, { values: host.values.after }, hide) : []
-  const unchanged = { live: cluster.get(chart), predicted: cluster.get(chart) }
-  const { live, predicted } = writes.find(({ object }) => isHelmChart(object)) ?? unchanged
-  const findWritten = cluster.indexOf(writes.map(({ object }) => object))
+/** Returns the keys that a step changes in its HelmChart or HelmChartConfig, and in the Secret with their values. */
+function keysOf(
+  object: KubeObject,
+  { writes }: ChartStep,
+  cluster: Cluster,
+  hide: Hide | undefined,
+): Setting[] {
+  const unchanged = { live: cluster.get(object), predicted: cluster.get(object) }
+  const { live, predicted } = writes.find((write) => write.object.kind === object.kind) ?? unchanged
+  const findWritten = cluster.indexOf(writes.map((write) => write.object))
   return writtenKeys(
     {
       live: live && withInlineValues(live, cluster.get),
@@ -73,11 +77,32 @@ function chartKeys({ chart, host, writes }: ChartStep, cluster: Cluster, hide: H
   )
 }
 
+function chartKeys(step: ChartStep, cluster: Cluster, hide: Hide | undefined): Setting[] {
+  const { chart, host } = step
+  if (!host) return keysOf(chart, step, cluster, hide)
+  return host.values ? changedKeys({ values: host.values.before }, { values: host.values.after }, hide) : []
+}
+
+/** Tells that the values of an object go from plain text into a Secret. */
+const moveNote = (object: KubeObject, { writes }: ChartStep): string | false =>
+  writes.some(
+    ({ object: written, live }) =>
+      written.kind === object.kind &&
+      hasSecretValues(written) &&
+      chartSpec(live).valuesContent &&
+      !hasSecretValues(live!),
+  ) && 'its values move into a Secret'
+
 function chartLine(step: ChartStep, cluster: Cluster, hide?: Hide): PlannedObject {
   const { chart, preview } = step
   const keys = chartKeys(step, cluster, hide)
   return {
-    ...line(cluster.get(chart) ? 'change' : 'apply', cluster.labelOf(chart), chartNote(step, cluster)),
+    ...line(
+      cluster.get(chart) ? 'change' : 'apply',
+      cluster.labelOf(chart),
+      chartNote(step, cluster),
+      moveNote(chart, step),
+    ),
     ...chartName(chart),
     keys: keys.filter(({ name }) => name !== 'spec.version' || !cluster.releaseOf(chart)),
     version: preview?.version,
@@ -148,9 +173,23 @@ export function plannedObjects(plan: Plan, situation: Situation): PlannedObject[
     }
   }
   const installed = (step: ChartStep): PlannedObject[] => {
-    const others = step.writes.filter(({ object }) => !isHelmChart(object) && !isChartSecret(object))
-    const hasOwnLine = step.host || step.state === 'failed' || others.length < step.writes.length
+    const config = request.objects.find(cluster.isAmong([configOf(step.chart)])) ?? configOf(step.chart)
+    const ofConfig = hasSecretValues(config) ? [config, ...secretsOfChart(config)] : []
+    const rest = step.writes.filter(({ object }) => !cluster.isAmong(ofConfig)(object))
+    const others = rest.filter(({ object }) => !isHelmChart(object) && !isChartSecret(object))
+    const hasOwnLine = step.host || step.state === 'failed' || others.length < rest.length
+    const configLine = (): PlannedObject => ({
+      ...line(
+        cluster.get(config) ? 'change' : 'apply',
+        cluster.labelOf(config),
+        chartNote(step, cluster),
+        moveNote(config, step),
+      ),
+      keys: keysOf(config, step, cluster, hideOf(config)),
+      source: sourceOf(origins.get(cluster.idOf(config))),
+    })
     return [
+      ...(rest.length < step.writes.length ? [configLine()] : []),
       ...others.map((write) => written(write, chartNote(step, cluster))),
       ...(hasOwnLine ? [chartLine(step, cluster, hideOf(step.chart))] : []),
     ].map((planned) => withLosses(planned, upgradeLosses(step, cluster, plan.protects)))

@@ -12,6 +12,7 @@ import {
   releaseOf,
 } from '../kinds.js'
 import { newerK3sAdvice } from '../secrets/chart-secrets.js'
+import { hasValuesSecrets } from '../secrets/recognized.js'
 import { isUnknownKind, isWebhookDown, type Write, writeOf } from '../state/dry-run.js'
 import type { ChartStep } from './charts.js'
 import type { Situation } from './situation.js'
@@ -38,11 +39,14 @@ function definedKind(crd: KubeObject): string {
   return `${group}/${names?.kind}`
 }
 
+const lacksValuesSecrets = (rejection: string): boolean =>
+  rejection.includes('unknown field "spec.valuesSecrets"')
+
 function rejectionOf({ object, rejection = '' }: Write, { request, cluster }: Situation): Problem {
   const { origin, label = '' } =
     request.sources.find((source) => cluster.indexOf(objectsOf(source))(object)) ?? {}
   const cause = `the API rejects ${cluster.labelOf(object)}: ${rejection}`
-  if (rejection.includes('unknown field "spec.valuesSecrets"'))
+  if (lacksValuesSecrets(rejection))
     return refusal(
       `this k3s cannot read the values of ${cluster.labelOf(object)} from a Secret`,
       newerK3sAdvice,
@@ -76,6 +80,7 @@ export function planWrites(
   const mayBeCured = (object: KubeObject, rejection: string): boolean => {
     const others = changed.filter((each) => each !== object)
     if (isWebhookDown(rejection)) return true
+    if (lacksValuesSecrets(rejection)) return request.changes_nodes && hasValuesSecrets(request.k3s_release)
     // An operator may create its CRDs, and an upgrade of the nodes adds kinds and fields.
     if (isUnknownKind(rejection))
       return (

@@ -51,14 +51,10 @@ export async function deleteInOrder(execution: Execution, objects: readonly Kube
   )
 }
 
-/** Deletes the Secrets that tsplay has given to HelmCharts, and that none names any more. */
+/** Deletes the Secrets that tsplay has given to HelmCharts and HelmChartConfigs, and that none names any more. */
 export async function deleteUnusedChartSecrets(execution: Execution): Promise<void> {
   const { client, cluster, request } = execution
-  const secrets = await getKind(client, [
-    'secrets',
-    '--namespace=kube-system',
-    `--selector=${chartSecretLabel}`,
-  ])
+  const secrets = await getKind(client, ['secrets', '--all-namespaces', `--selector=${chartSecretLabel}`])
   if (!secrets?.length) return
   const isUsed = cluster.indexOf([
     ...request.chartSecrets,

@@ -1,6 +1,6 @@
 import { ModuleFailure } from 'tsplay'
 import type { Request } from '../input/request.js'
-import { isHelmChart, isJob } from '../kinds.js'
+import { isChartConfig, isHelmChart, isJob } from '../kinds.js'
 import { someOf } from '../plan/names.js'
 import { entriesOf } from '../plan/ownership.js'
 import type { Plan } from '../plan/plan.js'
@@ -113,7 +113,8 @@ async function executeSteps(
     await save(execution, interim, [...requested, ...entries.dropped], waitsAfter(unfinished))
     throw unfinished
   }
-  if (former.entries.some(({ object }) => isHelmChart(object))) await deleteUnusedChartSecrets(execution)
+  if (former.entries.some(({ object }) => isHelmChart(object) || isChartConfig(object)))
+    await deleteUnusedChartSecrets(execution)
   const isPostponed = cluster.indexOf(postponed)
   const record = await save(execution, interim, [
     ...requested,

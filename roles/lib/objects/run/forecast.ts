@@ -92,6 +92,7 @@ export async function readForecast(
   ])
   if (request.objects.some(setsReplicas))
     cluster.add((await getKind(client, ['horizontalpodautoscalers.autoscaling', '--all-namespaces'])) ?? [])
-  const daemonImages = doubtfulPolicies(request, cluster).length > 0 ? (await readPolicies(client)).images : []
+  const daemonImages =
+    doubtfulPolicies(request, cluster).length > 0 ? (await readPolicies(client)).images : []
   return { ...situation, objects, writes, steps, crds, daemonImages }
 }

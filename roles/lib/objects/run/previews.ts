@@ -79,9 +79,15 @@ export async function readPreviews(
   const access = { mayUseHelm: request.has_helm, hasProxy: cluster.jobs.some(({ hasProxy }) => hasProxy) }
   const crds: ChartCrds[] = []
   const look = async (chart: KubeObject, host: HostChart | undefined): Promise<Preview> => {
+    const config = current(configOf(chart))
     const preview = await (host
       ? previewChart(client, host.args, request.has_helm)
-      : previewHelmChart(client, withInlineValues(chart, current), current(configOf(chart)), access))
+      : previewHelmChart(
+          client,
+          withInlineValues(chart, current),
+          config && withInlineValues(config, current),
+          access,
+        ))
     crds.push(await compareCrds(client, situation, chart, preview))
     return preview
   }

@@ -1,31 +1,35 @@
-import { type Problem, wrongSetting } from 'tsplay/kit'
-import { hasChange } from '../../cluster/releases.js'
 import type { KubeObject } from '../../kubernetes/manifest.js'
-import type { Login, Source } from '../input/source.js'
-import { chartSpec, isHelmChart, reference } from '../kinds.js'
+import type { Login } from '../input/source.js'
+import { chartSpec, isChartConfig, isHelmChart, reference } from '../kinds.js'
 
 /*
- * More users may read a HelmChart than a Secret, so its secrets are in Secrets of its own. They are parts of the chart:
- * the record does not list them, and they are deleted when no HelmChart names them any more.
+ * More users may read a HelmChart or HelmChartConfig than a Secret, so its secrets are in Secrets of its own. They are parts of
+ * the chart: the record does not list them, and they are deleted when neither kind names them any more.
  */
 
 export const chartSecretLabel = 'tsplay.dev/chart'
 
 const valuesKey = 'values.yaml'
 
-const valuesSecretOf = ({ metadata }: KubeObject): KubeObject =>
-  reference('v1', 'Secret', `tsplay-values-${metadata.name}`, metadata.namespace)
+/** Older versions of k3s ignore the `valuesSecrets` of a HelmChartConfig that has no `valuesContent`. */
+const noValues = '{}'
+
+function valuesSecretOf(chart: KubeObject): KubeObject {
+  const { name, namespace } = chart.metadata
+  return reference('v1', 'Secret', `tsplay-${isChartConfig(chart) ? 'config' : 'values'}-${name}`, namespace)
+}
 
 const loginSecretOf = ({ metadata }: KubeObject): KubeObject =>
   reference('v1', 'Secret', `tsplay-login-${metadata.name}`, metadata.namespace)
 
-/** Whether a HelmChart has its values in a Secret of tsplay. */
+/** Whether a HelmChart or HelmChartConfig has its values in a Secret of tsplay. */
 export const hasSecretValues = (chart: KubeObject): boolean =>
-  isHelmChart(chart) && chartSpec(chart).valuesSecrets?.[0]?.name === valuesSecretOf(chart).metadata.name
+  (isHelmChart(chart) || isChartConfig(chart)) &&
+  chartSpec(chart).valuesSecrets?.[0]?.name === valuesSecretOf(chart).metadata.name
 
-/** Returns references to the Secrets that tsplay has given to a HelmChart. */
+/** Returns references to the Secrets that tsplay has given to a HelmChart or HelmChartConfig. */
 export function secretsOfChart(chart: KubeObject): KubeObject[] {
-  if (!isHelmChart(chart)) return []
+  if (!isHelmChart(chart) && !isChartConfig(chart)) return []
   const { authSecret, dockerRegistrySecret } = chartSpec(chart)
   const login = loginSecretOf(chart)
   const hasLogin = (authSecret ?? dockerRegistrySecret)?.name === login.metadata.name
@@ -54,12 +58,13 @@ function secretFor(
 const textIn = (secret: KubeObject | undefined, key: string): string =>
   Buffer.from(Object(secret?.data)[key] ?? '', 'base64').toString()
 
-/** Gives a HelmChart its values in a Secret. The user's own `valuesSecrets` override them. */
+/** Gives a HelmChart or HelmChartConfig its values in a Secret. The user's own `valuesSecrets` override them. */
 export function withValuesSecret(chart: KubeObject, values: string): ChartWithSecret {
   const spec = chartSpec(chart)
   const secret = secretFor(chart, valuesSecretOf(chart), { [valuesKey]: values })
   const valuesSecrets = [{ name: secret.metadata.name, keys: [valuesKey] }, ...(spec.valuesSecrets ?? [])]
-  return { chart: { ...chart, spec: { ...spec, valuesSecrets } }, secret }
+  const inline = isChartConfig(chart) && { valuesContent: noValues }
+  return { chart: { ...chart, spec: { ...spec, ...inline, valuesSecrets } }, secret }
 }
 
 /** Returns the login for the registry of an `oci://` chart, in the format of Docker. */
@@ -103,15 +108,3 @@ export function withInlineValues(
 export const valuesSecretsSince = ['v1.30.12+k3s1', 'v1.31.8+k3s1', 'v1.32.4+k3s1']
 
 export const newerK3sAdvice = `Upgrade k3s first, to at least one of ${valuesSecretsSince.join(', ')}`
-
-/** Refuses encrypted values if this version of k3s could have them only in the HelmChart itself. */
-export const valuesSecretProblems = (sources: readonly Source[], release: string | null): Problem[] =>
-  sources.flatMap(({ chart_secrets, objects: [chart] }) =>
-    chart_secrets && release && !hasChange(release, valuesSecretsSince)
-      ? wrongSetting(
-          { setting: 'cluster_charts', path: ['name', chart!.metadata.name] },
-          `chart ${chart!.metadata.name} has encrypted values, but k3s ${release} cannot read values from a Secret`,
-          newerK3sAdvice,
-        )
-      : [],
-  )

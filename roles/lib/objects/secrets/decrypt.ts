@@ -5,12 +5,13 @@ import { mergeValues, scalarsOf, type Values } from '../chart/values.js'
 import { parseManifest } from '../input/manifest.js'
 import { originOf } from '../input/origin.js'
 import type { RequestArgs } from '../input/request.js'
-import { knownTags, parseValues } from '../input/scalars.js'
+import { knownTags } from '../input/scalars.js'
 import type { Source, ValuesLayer } from '../input/source.js'
 import { parseValuesFile, valuesText } from '../input/values-file.js'
-import { chartSpec, isHelmChart } from '../kinds.js'
-import { valuesSecretProblems, withLoginSecret, withValuesSecret } from './chart-secrets.js'
+import { chartSpec } from '../kinds.js'
+import { withLoginSecret } from './chart-secrets.js'
 import { type Decrypted, decryptText } from './ciphertext.js'
+import { withChartSecrets } from './recognized.js'
 
 type HostChart = RequestArgs['charts'][number]
 
@@ -32,31 +33,17 @@ const decodedData = (objects: readonly KubeObject[], secrets: readonly string[])
     .filter((encoded) => secrets.includes(encoded))
     .map((encoded) => Buffer.from(encoded, 'base64').toString())
 
-/** Moves the values of a chart into a Secret if they contain an encrypted variable. Short ones would match by chance. */
-function withEncryptedVariables(source: Source, decryption: Decryption): Source {
-  const [object] = source.objects
-  const { valuesContent, ...spec } = chartSpec(object)
-  const variables = decryption.variables().flatMap((text) => (text.trim().length > 3 ? text.trim() : []))
-  if (source.origin !== undefined || !valuesContent || !isHelmChart(object!) || variables.length === 0)
-    return source
-  const secrets = scalarsOf(parseValues('values', valuesContent)).filter((scalar) =>
-    variables.some((text) => scalar.includes(text)),
-  )
-  if (secrets.length === 0) return source
-  const { chart, secret } = withValuesSecret({ ...object!, spec }, valuesContent)
-  return { ...source, objects: [chart], chart_secrets: [secret], secrets }
-}
-
 function decryptSource(
   { ciphertext, values_layers: layers, ...source }: Source,
   decryption: Decryption,
 ): Source {
   if (layers) {
     const { data, secrets } = decryptValues(layers, decryption)
-    const { chart, secret } = withValuesSecret(source.objects[0]!, valuesText(data))
-    return { ...source, objects: [chart], chart_secrets: [secret], secrets }
+    const [chart] = source.objects as [KubeObject]
+    const objects = [{ ...chart, spec: { ...chartSpec(chart), valuesContent: valuesText(data) } }]
+    return { ...source, objects, secrets }
   }
-  if (ciphertext === undefined) return withEncryptedVariables(source, decryption)
+  if (ciphertext === undefined) return source
   let isEmpty = false
   const parse = (name: string, text: string): KubeObject[] => {
     isEmpty = text.trim() === ''
@@ -131,8 +118,15 @@ export function decryptRequest(args: RequestArgs, decryption = withoutKeys): Req
       return []
     }
   }
+  const variables = decryption.variables()
   const sources = args.sources.flatMap((source) => {
-    const decrypt = (): Source => decryptSource(source, decryption)
+    const decrypt = (): Source =>
+      withChartSecrets(
+        decryptSource(source, decryption),
+        variables,
+        args.k3s_release,
+        Boolean(source.values_layers),
+      )
     return source.origin === undefined && source.objects[0]
       ? attempt('cluster_charts', ['name', source.objects[0]!.metadata.name], decrypt)
       : attempt('cluster_manifests', [source.origin ?? ''], decrypt)
@@ -142,9 +136,6 @@ export function decryptRequest(args: RequestArgs, decryption = withoutKeys): Req
   )
   if (problems.length > 0)
     throw new ModuleFailure(problems).coded('decryption').concluding('No object was changed')
-  const refusals = valuesSecretProblems(sources, args.k3s_release)
-  if (refusals.length > 0)
-    throw new ModuleFailure(refusals).coded('wrong-setting').concluding('No object was changed')
   const decrypted = { ...args, sources: sources.map(withLogin), charts }
   maskEverywhere(decrypted, decryption)
   return decrypted

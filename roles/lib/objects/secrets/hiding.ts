@@ -1,10 +1,9 @@
 import type { KubeObject } from '../../kubernetes/manifest.js'
 import { mapScalars, scalarsOf } from '../chart/values.js'
 import { objectsOf, releaseOfArgs } from '../input/request.js'
-import { parseValues } from '../input/scalars.js'
-import { chartSpec } from '../kinds.js'
 import type { Situation } from '../plan/situation.js'
 import { hasSecretValues, withInlineValues } from './chart-secrets.js'
+import { inlineValues } from './recognized.js'
 
 /** Returns a copy of data with `***` for each scalar that may be secret. */
 export type Hide = <T>(data: T) => T
@@ -28,11 +27,13 @@ export function hidingOf({ request, record, cluster }: Situation): (object: Kube
     )
   }
   const secretValues = (chart: KubeObject): unknown =>
-    hasSecretValues(chart)
-      ? parseValues('values', chartSpec(withInlineValues(chart, findSecret)).valuesContent!)
-      : {}
+    hasSecretValues(chart) ? inlineValues(withInlineValues(chart, findSecret)) : {}
   for (const source of request.sources)
-    for (const object of objectsOf(source)) add(object, [object, secretValues(object)], source.secrets)
+    for (const object of objectsOf(source)) {
+      // Without a Secret, the text of the values has the secrets.
+      const isExposed = source.exposed?.some((each) => cluster.idOf(each.object) === cluster.idOf(object))
+      add(object, isExposed ? inlineValues(object) : [object, secretValues(object)], source.secrets)
+    }
   for (const chart of request.charts) add(releaseOfArgs(chart), chart.release_values, chart.secrets)
   return (object) => hides.get(cluster.idOf(object))
 }

@@ -6,8 +6,8 @@ import { requestArgs, requestOf } from '../../../../roles/lib/objects/input/requ
 import { planCharts } from '../../../../roles/lib/objects/plan/charts.js'
 import { planOf } from '../../../../roles/lib/objects/plan/plan.js'
 import { plannedObjects } from '../../../../roles/lib/objects/plan/text.js'
-import { valuesSecretProblems } from '../../../../roles/lib/objects/secrets/chart-secrets.js'
 import { decryptRequest } from '../../../../roles/lib/objects/secrets/decrypt.js'
+import { exposureProblems } from '../../../../roles/lib/objects/secrets/recognized.js'
 import { writeOf } from '../../../../roles/lib/objects/state/dry-run.js'
 import { createDecryption } from '../../../../runner/secrets/decryption.js'
 import { Secret } from '../../../../runner/secrets/secret.js'
@@ -16,11 +16,11 @@ import { vaulted, vaultPassword, vaultValue } from '../../../real/objects/vault.
 import { temporaryFolder } from '../../../support/playbook.js'
 import { situationOf } from '../plan/situations.js'
 
-function decrypt(sources: unknown, password = vaultPassword) {
+function decrypt(sources: unknown, password = vaultPassword, k3s_release: string | null = null) {
   const keyring = new Keyring([{ id: undefined, password: new Secret(password) }])
   const masked: string[] = []
   keyring.onReveal(({ values }) => masked.push(...values))
-  const args = requestArgs.parse({ record: '', controller: true, sources })
+  const args = requestArgs.parse({ record: '', controller: true, sources, k3s_release })
   return { request: requestOf(decryptRequest(args, createDecryption(keyring))), masked }
 }
 
@@ -112,5 +112,6 @@ it.each([
   ['v1.33.0+k3s1', 0],
 ])('refuses encrypted values only if k3s %s cannot read a Secret', (release, count) => {
   const charts = k3sCharts({ cluster_charts: [...chartsWith(vaulted('a: 1')), ...chartsWith('a: 1')] })
-  expect(valuesSecretProblems(decrypt(charts).request.sources, release)).toHaveLength(count)
+  const { request } = decrypt(charts, vaultPassword, release)
+  expect(exposureProblems(request, situationOf([], []).cluster)).toHaveLength(count)
 })

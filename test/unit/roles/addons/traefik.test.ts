@@ -1,10 +1,12 @@
 import { expect, it } from 'vitest'
 import { parse, stringify } from 'yaml'
+import { k3sHelmController } from '../../../../roles/kube_addons/functions/charts.js'
 import {
   kubeChartConfigs,
   kubeFirstConfigs,
   kubeTraefikValuesText,
 } from '../../../../roles/kube_addons/functions/configs.js'
+import { firstConfigsText } from '../../../../roles/lib/objects/first-configs.js'
 import { parseManifest } from '../../../../roles/lib/objects/input/manifest.js'
 import { notesAfter, notesBefore, upgradeProblems } from '../../../../roles/lib/objects/traefik-notes.js'
 
@@ -71,8 +73,13 @@ it.each([
   ['v1.37.1+k3s1', null, []],
   ['v1.35.8+k3s1', 'a: 1', [{ failurePolicy: 'retry', valuesContent: 'a: 1' }]],
 ])('gives a new cluster of %s with the values %s its configs', (release, given, specs) => {
-  const text = kubeFirstConfigs(['traefik-crd', 'traefik'], release, kubeChartConfigs(given, null, '.'), [])
-  expect(parseManifest('', text).map(({ spec }) => spec)).toEqual(specs)
+  const configs = kubeFirstConfigs(
+    ['traefik-crd', 'traefik'],
+    release,
+    kubeChartConfigs(given, null, '.'),
+    [],
+  )
+  expect(parseManifest('', firstConfigsText(configs, [], release)).map(({ spec }) => spec)).toEqual(specs)
 })
 
 it.each([values, stringify(values)])(
@@ -99,5 +106,26 @@ it.each([
 })
 
 it('a new cluster needs no release for its first HelmChartConfigs', () => {
-  expect(kubeFirstConfigs(['traefik'], null, [], [])).toContain('"failurePolicy":"abort"')
+  expect(firstConfigsText(kubeFirstConfigs(['traefik'], null, [], []), [], null)).toContain(
+    '"failurePolicy":"abort"',
+  )
+})
+
+it.each([
+  ['v1.34.1+k3s1', ['Secret', 'HelmChartConfig']],
+  ['v1.31.7+k3s1', ['HelmChartConfig']],
+])('the first HelmChartConfig of %s has no secret', (release, kinds) => {
+  const configs = kubeFirstConfigs(['traefik'], release, kubeChartConfigs({ word: 'PLANTED' }, null, '.'), [])
+  const text = firstConfigsText(configs, ['PLANTED'], release)
+  expect(parseManifest('', text).map(({ kind }) => kind)).toEqual(kinds)
+  expect(text).not.toContain('PLANTED')
+})
+
+it.each([
+  ['v1.36.4+k3s1', [], ['traefik-crd', 'traefik']],
+  ['v1.37.0+k3s1', [], ['gateway-api-crd', 'traefik-crd', 'traefik']],
+  ['v1.37.4+k3s1', ['traefik'], ['gateway-api-crd']],
+  ['v1.37.4+k3s1', ['gateway-api-crd'], ['traefik-crd', 'traefik']],
+])('awaits the packaged charts of %s without %j', (release, disabled, charts) => {
+  expect(k3sHelmController(true, disabled, {}, release).charts).toEqual(charts)
 })

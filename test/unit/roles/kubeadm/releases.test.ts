@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { kubeadmHostCheck } from '../../../../roles/kubeadm_cluster/functions/check.js'
+import { kubeadmCalicoManifest } from '../../../../roles/kubeadm_node/functions/calico.js'
+import { crashesOnSets, proxyConflicts } from '../../../../roles/lib/host/firewall/proxy-conflict.js'
 import { obsoleteSettings } from '../../../../roles/lib/kubeadm/obsolete.js'
 
 describe('settings that a release no longer accepts', () => {
@@ -74,4 +76,32 @@ describe('a host with cgroup v1', () => {
     expect(problemsOf('v1.35.0', ['all'])).toEqual([])
     expect(problemsOf('v1.35.0', [], { release: 'v1.35.0' })).toEqual([])
   })
+})
+
+it.each([
+  ['v1.32.13', 'nftables', '1.1.3', 'v1.33.11'],
+  ['v1.34.6', 'nftables', '1.1.5', 'v1.34.7'],
+  ['v1.35.3', 'nftables', '1.1.3', 'v1.35.4'],
+  ['v1.34.6', 'nftables', '1.0.6', undefined],
+  ['v1.34.6', 'iptables', '1.1.3', undefined],
+  ['v1.34.7', 'nftables', '1.1.3', undefined],
+  ['v1.36.0', 'nftables', '1.1.3', undefined],
+])(
+  'kube-proxy %s in the mode %s, beside the sets of nft %s, needs the patch %s',
+  (release, mode, nft, patch) => {
+    const problems = crashesOnSets({ release, mode })
+      ? proxyConflicts(release, `nftables v${nft} (Name)`)
+      : []
+    expect(problems.map(({ remedies }) => /v[\d.]+/.exec(remedies![0]!.text)![0])).toEqual(
+      patch ? [patch] : [],
+    )
+  },
+)
+
+it.each([
+  ['', 'v3.31.7'],
+  ['quay.io/calico/node:v3.31.2', 'v3.31.2'],
+  ['quay.io/calico/node:v3.31.7', 'v3.31.7'],
+])("a cluster with the Calico '%s' gets %s", (image, version) => {
+  expect(kubeadmCalicoManifest(image).url).toContain(`/${version}/`)
 })

@@ -40,6 +40,10 @@ it.each([
   expect(found.waiting).toContain('traefik')
 })
 
+it("wakes the Job of the Gateway API's CRDs before that of Traefik", () => {
+  expect(firstPods([helm('traefik'), helm('gateway-api-crd')], ['new']).due).toEqual(['gateway-api-crd'])
+})
+
 const job = (status: object): KubeObject => ({
   apiVersion: 'batch/v1',
   kind: 'Job',
