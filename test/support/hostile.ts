@@ -103,6 +103,8 @@ const validArgsByModule: Readonly<Record<string, readonly object[]>> = {
   kubeadm_images: [
     { runtime: 'crio', directory: '$DIR/d', images: [{ name: 'x', src: '$CONTROLLER/one', record: 'y' }] },
   ],
+  kubeadm_policy_plan: [{ image: 'x' }],
+  kube_first_configs: [{ dest: '$DIR/new', configs: [] }],
   kubeadm_leave: [{ nodes: [{ name: 'x', addresses: ['x'], server: true }] }],
   kubeadm_quorum: [{ name: 'x', addresses: ['x'] }],
   kubeadm_step: [{ src: 'run.sh', installation: { bin: '/bin', timeout: 1 } }],
@@ -235,6 +237,7 @@ export const executedArguments: Readonly<Record<string, string>> = {
   'k3s_disabled_components.kubectl': 'the same',
   'kube_failed_charts.kubectl': 'the same',
   'kube_traefik_info.kubectl': 'the same',
+  'kubeadm_policy_plan.kubectl': 'the same',
   'k3s_wake_pods.kubectl': 'the same',
   'kube_defragment.kubectl': 'the same',
   'kube_probe.kubectl': 'the same',

@@ -156,6 +156,7 @@ const unlisted: Readonly<Record<string, string>> = {
     ...['k3s_docker_cluster', 'k3s_docker_remove', 'node_conformance_host'],
     ...['helm_info', 'k8s_drain', 'k8s_scale', 'kube_volumes', 'kube_objects', 'kube_failed_charts'],
     ...['kube_traefik_info', 'kubeadm_images', 'k3s_join_token', 'k3s_wake_pods'],
+    'kubeadm_policy_plan',
     ...['kube_defragment', 'kube_evidence', 'kube_probe', 'kube_space', 'k3s_reset_script'],
     ...['k3s_cluster_info', 'k3s_command', 'k3s_start', 'mysql_db', 'mysql_query', 'mysql_user'],
     ...['mysql_variables', 'postgresql_db', 'postgresql_ext', 'postgresql_privs', 'postgresql_query'],
@@ -164,6 +165,7 @@ const unlisted: Readonly<Record<string, string>> = {
   ...exempt('refuses nothing but wrong arguments, which are found before the run', [
     ...['apt_repository', 'deb822_repository', 'yum_repository', 'debconf', 'dpkg_selections', 'hostname'],
     ...['known_hosts', 'nftables', 'host_lock', 'reboot', 'synchronize', 'htpasswd', 'kube_checkpoint'],
+    'kube_first_configs',
   ]),
   ...exempt('warns instead of failing, because kubectl for the login user is optional', [
     'k3s_user_kubeconfig',

@@ -187,6 +187,8 @@ const exemptModules: Readonly<Record<string, string>> = {
   kubeadm_node_settings: 'takes no path',
   kubeadm_setting_changes: 'takes no path',
   kubeadm_images: 'as copy',
+  kube_first_configs: 'as copy',
+  kubeadm_policy_plan: 'asks the cluster',
   kubeadm_leave: 'looks at nothing',
   kubeadm_quorum: 'asks etcd',
   kubeadm_step: 'looks at nothing',

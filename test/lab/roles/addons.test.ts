@@ -274,6 +274,36 @@ describe('addons', () => {
     expect(await kubectl('get persistentvolumeclaims,services -n shop -o name')).toBe('')
   })
 
+  it('keep secrets out of HelmCharts and their configs, and delete their Secrets with them', async () => {
+    const inventory = inventoryOf({
+      cluster_charts: [{ name: 'db', repo: 'http://127.0.0.1:1', values: { rootPassword: 'PLANTED' } }],
+      k3s_traefik_values: { word: '<%= agent_token %>' },
+      agent_token: 'PLANTED-token',
+    })
+    const secrets = async () =>
+      (await object('secrets -A -l tsplay.dev/chart')).items.map(({ data }: { data: object }) =>
+        atob(Object.values(data)[0]).trim(),
+      )
+    const applied = await play(inventory, 'addons', '--diff')
+    expect(failures(applied)).toBe('')
+    const visible = applied.output + (await kubectl('get helmcharts,helmchartconfigs -A -o json'))
+    expect(visible).not.toContain('PLANTED')
+    expect(await secrets()).toEqual(['word: PLANTED-token', 'rootPassword: PLANTED'])
+    expect(changes(await play(inventory, 'addons'))).toEqual(noChanges)
+    expect(failures(await play(inventoryOf({}), 'addons'))).toBe('')
+    expect(await secrets()).toEqual([])
+  })
+
+  it('refuse a NetworkPolicy that nothing enforces, unless the inventory accepts that', async () => {
+    const policy = { apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name: 'deny' } }
+    const vars = { k3s_network_policy: false, cluster_manifests: [{ ...policy, spec: { podSelector: {} } }] }
+    expect(failures(await play(inventoryOf(vars), 'addons'))).toContain('traffic would pass')
+    expect(await kubectl('get networkpolicies -o name')).toBe('')
+    const accepted = inventoryOf({ ...vars, cluster_allow_unenforced_policies: true })
+    expect(failures(await play(accepted, 'addons'))).toBe('')
+    expect(await kubectl('get networkpolicies -o name')).toContain('deny')
+  })
+
   it('are rejected on a checksum mismatch, before anything is applied', async () => {
     cpSync(join(folder, 'local.yaml'), join(folder, 'other.yaml'))
     const invalidInventory = inventoryOf({

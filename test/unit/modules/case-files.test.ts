@@ -41,6 +41,8 @@ const testedElsewhere: Readonly<Record<string, readonly [why: string, test: stri
   kube_traefik_info: ['a cluster', 'test/integration/roles/kubernetes/helm.test.ts'],
   kube_failed_charts: ['a cluster', 'test/integration/roles/kubernetes/helm.test.ts'],
   kubeadm_images: ['a container runtime', 'test/processes/roles/kubeadm/images.test.ts'],
+  kubeadm_policy_plan: ['a cluster', 'test/integration/roles/kubernetes/network-policies.test.ts'],
+  kube_first_configs: ['the variables of a run', 'test/processes/roles/first-configs.test.ts'],
   kube_silent_nodes: ['a cluster', 'test/integration/roles/kubernetes/volumes.test.ts'],
   kube_former_servers: ['a cluster', 'test/integration/roles/kubernetes/volumes.test.ts'],
   kube_lost_nodes: ['a cluster', 'test/integration/roles/kubernetes/volumes.test.ts'],

@@ -123,7 +123,9 @@ it('downloads the programs of kubeadm, the manifest, Helm and etcd, and lists th
   const source = JSON.stringify({ ...url, kubeadm_manifest_digests: { flannel: sha256(manifest) } })
   const listed = {
     code: 0,
-    text: expect.stringMatching(/images for --kubernetes-version=v1.34.3.*"cni:1","flannel:1"/s),
+    text: expect.stringMatching(
+      /images for --kubernetes-version=v1.34.3.*"cni:1","flannel:1".*kube-network-policies:v/s,
+    ),
   }
   expect(await download(vars, '-e', source)).toEqual(listed)
   expect(readdirSync(root)).toEqual(['SHA256SUMS', etcd, helm, 'kube-flannel.yml', 'v1.34.3'])
