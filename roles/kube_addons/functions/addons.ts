@@ -20,16 +20,20 @@ export const kubeCreatesCluster = pure(
   ): boolean => plan?.batches?.some(({ turns }) => turns.some(({ action }) => action === 'create')) ?? false,
 )
 
-/** Returns the argument `policy_support` of kube_objects. */
-export const k3sPolicySupport = pure((settings: Readonly<Record<string, unknown>> = {}) =>
-  String(settings['disable-network-policy']) === 'true'
-    ? {
-        own_network: settings['flannel-backend'] === 'none',
-        has_enforcer: false,
-        unfit_hosts: [],
-        remedy: 'Remove k3s_network_policy: false, or the option disable-network-policy',
-      }
-    : null,
+/**
+ * Returns the argument `policy_support` of kube_objects.
+ * @param isEnabled the value of `k3s_network_policy`, which the settings may lack
+ */
+export const k3sPolicySupport = pure(
+  (isEnabled: boolean = true, settings: Readonly<Record<string, unknown>> = {}) =>
+    isEnabled && String(settings['disable-network-policy']) !== 'true'
+      ? null
+      : {
+          own_network: settings['flannel-backend'] === 'none',
+          has_enforcer: false,
+          unfit_hosts: [],
+          remedy: 'Remove k3s_network_policy: false, or the option disable-network-policy, and apply',
+        },
 )
 
 /** Returns the problems of the settings for objects and charts. */

@@ -29,6 +29,7 @@ export const kubeadmStatusMembers = pure(
     kubeadm_requests?: { stdout_lines?: readonly string[] }
     kubeadm_policies?: { stdout_lines?: readonly string[] }
     kubeadm_pod_network?: string
+    accepts_unenforced?: boolean
     kubeadm_servers: Hosts
     ansible_play_hosts: Hosts
     hostvars: HostVars<{
@@ -62,6 +63,7 @@ export const kubeadmStatusMembers = pure(
         parsePolicies(input.kubeadm_policies?.stdout_lines ?? []),
         input.kubeadm_pod_network ?? 'flannel',
         queuesOf(input.ansible_play_hosts.filter(isNode), input.hostvars),
+        input.accepts_unenforced,
       ),
       voters: Object.fromEntries(servers.map(({ name, voter }) => [name, voter])),
       problems: [

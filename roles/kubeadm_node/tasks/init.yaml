@@ -12,7 +12,7 @@
 - name: Create the cluster
   kubeadm_step:
     src: init.sh
-    argv: ["<%= kubeadmIgnoredChecks({ kubeadm_settings }) %>", "<%= kubeadm_settings.encrypts ? 'encrypt' : 'plain' %>", <%= kubeadm_enforcer_mark %>]
+    argv: ["<%= kubeadmIgnoredChecks({ kubeadm_settings }) %>", "<%= kubeadm_settings.encrypts ? 'encrypt' : 'plain' %>", "<%= groups.kube_rebuilt ? '' : kubeadm_enforcer_mark %>"]
     before: { begun: init, etcd_dir: <%= kubeadm_wanted.etcd_dir %> }
     after: <%= kubeadm_joined_state %>
     installation: <%= kubeadm_installation %>

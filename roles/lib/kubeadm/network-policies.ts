@@ -19,7 +19,7 @@ const queueId = 98
 
 /** Prints `bound` if a process reads the queue, and otherwise `idle`. Prints `missing` if nftables certainly has no queues. */
 export const policyQueueScript = `kernel=$(uname -r)
-queue_option=$({ zcat /proc/config.gz || cat "/boot/config-$kernel"; } 2>/dev/null | grep -E '^(# )?CONFIG_NFT_QUEUE[= ]')
+queue_option=$({ zcat /proc/config.gz || cat "/boot/config-$kernel"; } 2>/dev/null | grep -E '^(# )?CONFIG_NFT_QUEUE[= ]' || true)
 if [ "\${queue_option#*=}" != y ] && [ ! -d /sys/module/nft_queue ] && ! modprobe -nq nft_queue 2>/dev/null &&
   { [ -n "$queue_option" ] || [ -d "/lib/modules/$kernel" ]; }; then echo missing
 elif grep -qs '^ *${queueId} ' /proc/net/netfilter/nfnetlink_queue; then echo bound
@@ -141,14 +141,22 @@ export const policySupport = (network: string, hasEnforcer: boolean, queues: Que
 
 export const enforcerPodsAdvice = `Check its pods with kubectl describe pods -n kube-system -l k8s-app=${enforcerName}`
 
-/** Returns the problems of `status` for the policies that have no effect on some node. */
-export function policyProblems(live: LivePolicies, network: string, queues: Queues): string[] {
+/**
+ * Returns the problems of `status` for the policies that have no effect on some node.
+ * @param acceptsGap whether the inventory accepts that. An enforcer that is down remains a problem
+ */
+export function policyProblems(
+  live: LivePolicies,
+  network: string,
+  queues: Queues,
+  acceptsGap = false,
+): string[] {
   if (live.policies.length === 0) return []
   const gap = policyGap(policySupport(network, live.hasOurs, queues), live.images)
   const idle = live.hasOurs ? hostsWith(queues, 'idle') : []
   const despite = `Traffic passes despite ${someOf(live.policies)}`
   return [
-    ...(gap ? [`${gap.cause}. ${despite}. ${gap.remedy}. ${acceptGapAdvice}`] : []),
+    ...(gap && !acceptsGap ? [`${gap.cause}. ${despite}. ${gap.remedy}. ${acceptGapAdvice}`] : []),
     ...(idle.length > 0
       ? [`kube-network-policies does not run on ${idle.join(', ')}. ${despite}. ${enforcerPodsAdvice}`]
       : []),

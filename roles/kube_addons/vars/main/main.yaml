@@ -31,7 +31,7 @@ k3s_addons_release: >-
     : null %>
 k3s_addons_controller: >-
   <%= kube_distribution === 'k3s' ? k3sHelmController(vars.k3s_helm_controller, vars.k3s_disabled, vars.k3s_server_settings, vars.k3s_release) : k3sHelmController() %>
-kube_policy_support: <%= k3sPolicySupport(vars.k3s_server_settings) %>
+kube_policy_support: <%= k3sPolicySupport(hostvars[k3s_addons_speaker].k3s_network_policy, vars.k3s_server_settings) %>
 
 # The archive name follows the etcd releases.
 k3s_etcdctl_name: etcd-<%= k3s_etcdctl_version %>-linux-<%= facts.arch %>

@@ -25,12 +25,16 @@
   check_mode: false
   changed_when: false
   failed_when: false
-  when: kube_answering.length > 0 && kubeadm_pod_network !== 'calico' && !toBool(vars.cluster_allow_unenforced_policies ?? false)
+  when: kube_answering.length > 0 && kubeadm_pod_network !== 'calico'
   register: kubeadm_policies
 
 - name: Collect the status of the etcd members
   set_fact:
-    kube_status_members: <%= kubeadmStatusMembers({ kube_answers, kubeadm_has_etcd, kubeadm_requests, kubeadm_policies, kubeadm_pod_network, kubeadm_servers, ansible_play_hosts, hostvars }) %>
+    kube_status_members: >-
+      <%= kubeadmStatusMembers({
+        kube_answers, kubeadm_has_etcd, kubeadm_requests, kubeadm_policies, kubeadm_pod_network, kubeadm_servers, ansible_play_hosts, hostvars,
+        accepts_unenforced: toBool(vars.cluster_allow_unenforced_policies ?? false)
+      }) %>
   run_once: true
 
 - name: Look for risks that the cluster has kept

@@ -45,6 +45,12 @@ it.each([
   expect(policyProblems(found, network, { a1: queue }).join()).toMatch(expected)
 })
 
+it('reports an enforcer that is down, also if the inventory accepts a gap', () => {
+  expect(policyProblems(cluster(true), 'flannel', { a1: 'missing', a2: 'idle' }, true)).toEqual([
+    expect.stringContaining('does not run on a2'),
+  ])
+})
+
 const policy = live('networking.k8s.io/v1 NetworkPolicy shop/deny')
 const cilium = k3sCharts({ cluster_charts: [{ name: 'cilium' }] })[0]!.objects
 const unenforced = policySupport('flannel', false, {})
@@ -52,8 +58,9 @@ const unenforced = policySupport('flannel', false, {})
 it.each([
   ['flannel alone', unenforced, {}, true],
   ['a kernel without queues', policySupport('flannel', true, { a1: 'missing' }), {}, true],
-  ['k3s without its controller', k3sPolicySupport({ 'disable-network-policy': true }), {}, true],
-  ['k3s', k3sPolicySupport({}), {}, false],
+  ['k3s without its controller', k3sPolicySupport(true, { 'disable-network-policy': true }), {}, true],
+  ['k3s_network_policy: false', k3sPolicySupport(false), {}, true],
+  ['k3s', k3sPolicySupport(), {}, false],
   ['the enforcer', policySupport('flannel', true, { a1: 'idle' }), {}, false],
   ['a policy that exists', unenforced, { existing: [policy] }, false],
   ["the user's running enforcer", unenforced, { images: [usersCopy] }, false],
