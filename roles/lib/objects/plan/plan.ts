@@ -4,6 +4,7 @@ import { detachedCharts, lateDetachRisks, revertRisks } from '../handover/detach
 import { mismatchProblems } from '../handover/recorded.js'
 import type { Request } from '../input/request.js'
 import { isChart } from '../kinds.js'
+import { exposureProblems } from '../secrets/recognized.js'
 import type { Write } from '../state/dry-run.js'
 import type { AddonRecord, Entry } from '../state/record.js'
 import { checkCharts } from './chart-checks.js'
@@ -14,6 +15,7 @@ import { ciphertextWarnings } from './former-ciphertext.js'
 import { fieldProblems, inputProblems, inputWarnings } from './inputs.js'
 import { uninstallWarnings } from './leaving-charts.js'
 import { someOf } from './names.js'
+import { unenforcedProblems } from './network-policies.js'
 import { type Entries, entriesOf } from './ownership.js'
 import { policyWarnings } from './policy.js'
 import type { Deletion, Removals } from './removal/decide.js'
@@ -30,6 +32,8 @@ export interface Forecast extends Situation {
   readonly writes: readonly Write[]
   readonly steps: readonly ChartStep[]
   readonly crds?: readonly ChartCrds[]
+  /** The images of the DaemonSets, if a new NetworkPolicy depends on them. */
+  readonly daemonImages?: readonly string[]
 }
 
 /** The steps of a run, in their order. */
@@ -206,6 +210,8 @@ export function planOf(forecast: Forecast): Plan {
     refusals: [
       ...inputProblems(forecast, entries),
       ...fieldProblems(forecast),
+      ...exposureProblems(request, cluster),
+      ...unenforcedProblems(request, cluster, forecast.daemonImages ?? []),
       ...refusals,
       ...checked.refusals,
       ...crds.refusals,
