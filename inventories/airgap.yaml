@@ -14,7 +14,7 @@ k3s_cluster:
   vars:
     ansible_user: debian
     ansible_become: true
-    k3s_version: v1.37.2+k3s1
+    k3s_version: v1.37.4+k3s1
     cluster_context: k3s-airgap
 
     # A relative path is resolved against the playbook directory, as in k3s-ansible.

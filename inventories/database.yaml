@@ -13,7 +13,7 @@ k3s_cluster:
   vars:
     ansible_user: debian
     ansible_become: true
-    k3s_version: v1.37.2+k3s1
+    k3s_version: v1.37.4+k3s1
     cluster_context: k3s-database
     api_endpoint: 192.0.2.10
 

@@ -21,7 +21,7 @@ k3s_cluster:
     ansible_user: debian
     ansible_become: true
 
-    k3s_version: v1.37.2+k3s1
+    k3s_version: v1.37.4+k3s1
     # A free address in the servers' network, outside the pool below.
     api_vip: 192.0.2.10
 

@@ -25,7 +25,7 @@ k3s_cluster:
     ansible_user: debian
     ansible_become: true
 
-    k3s_version: v1.37.2+k3s1
+    k3s_version: v1.37.4+k3s1
     cluster_context: k3s-ha
 
     # The API address for nodes and users. It should survive the loss of a server, so use a load balancer or a

@@ -16,7 +16,7 @@ k3s_cluster:
     ansible_become: true
 
     # https://github.com/k3s-io/k3s/releases
-    k3s_version: v1.37.2+k3s1
+    k3s_version: v1.37.4+k3s1
     # Or use the newest version of a channel: stable, latest, or a minor version. Every run resolves it again.
     # k3s_channel: v1.37
 

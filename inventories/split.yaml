@@ -28,7 +28,7 @@ k3s_cluster:
   vars:
     ansible_user: debian
     ansible_become: true
-    k3s_version: v1.37.2+k3s1
+    k3s_version: v1.37.4+k3s1
     cluster_context: k3s-split
 
     # A load balancer in front of the control-plane servers.

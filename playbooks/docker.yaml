@@ -5,7 +5,7 @@
   tsplay_version: 0.9.0
   listed: { Single steps and special clusters: 56 }
   examples:
-    - tsplay docker -i localhost, --k3s-version v1.37.2 --agents 2
+    - tsplay docker -i localhost, --k3s-version v1.37.4 --agents 2
   options:
     k3s_version: { type: version, build: k3s1, description: the k3s version }
     k3s_docker_agents: { type: int, flag: agents, description: the number of agents }

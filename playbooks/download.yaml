@@ -5,7 +5,7 @@
   tsplay_version: 0.9.0
   listed: { Single steps and special clusters: 51 }
   examples:
-    - tsplay download v1.37.2 --architectures amd64,arm64
+    - tsplay download v1.37.4 --architectures amd64,arm64
   options:
     architectures: { type: list, choices: [amd64, arm64, arm, ppc64le, s390x], description: 'the architectures of the hosts, such as amd64,arm64 (amd64)' }
     k3s_version: { from: parts/options.yaml }

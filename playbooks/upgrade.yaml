@@ -9,7 +9,7 @@
   configures: true
   listed: { Change nodes: 20 }
   examples:
-    - tsplay upgrade v1.37.2
+    - tsplay upgrade v1.37.4
   options:
     k3s_version: { from: parts/options.yaml }
     kubeadm_version: { from: parts/options.yaml }

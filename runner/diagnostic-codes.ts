@@ -143,7 +143,7 @@ export const diagnosticCodes = {
     solution:
       'Correct the name. `tsplay doc settings` lists those of all roles. If the variable is your own, list it in `tsplay_own_names`.',
     files: {
-      'inventory.yaml': 'all:\n  hosts: { web: }\n  vars: { k3s_versoin: v1.37.2+k3s1 }\n',
+      'inventory.yaml': 'all:\n  hosts: { web: }\n  vars: { k3s_versoin: v1.37.4+k3s1 }\n',
       'site.yaml': '- hosts: all\n  roles: [k3s_server]\n',
     },
     prints: "inventory.yaml:3:11: warning: nothing uses the variable 'k3s_versoin' [unused-variable]",

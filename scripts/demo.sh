@@ -2,7 +2,7 @@
 # npm run demo: starts lab hosts, creates a cluster on them, scales a pool, resets a node, and repairs a reinstalled worker.
 # Select the distribution with --k3s FOLDER|VERSION|stand-in or --kubeadm. Default: the first available of k3s, kubeadm, stand-in.
 set -eu
-release=v1.37.2+k3s1
+release=v1.37.4+k3s1
 # TSPLAY_DEMO_MIRROR overrides the download URL for releases, like the k3s_mirror variable.
 mirror=${TSPLAY_DEMO_MIRROR:-https://github.com/k3s-io/k3s/releases/download}
 

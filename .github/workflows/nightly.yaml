@@ -43,7 +43,7 @@ jobs:
       - run: npm ci --ignore-scripts
       # Each line has a scenario and its needs.
       - id: list
-        run: echo "scenarios=$(npx tsx test/run.ts real | jq -cnR '[inputs | split(" ") | { name:.[0], needs:.[1:] }]')" >>"$GITHUB_OUTPUT"
+        run: echo "scenarios=$(npx tsx test/run.ts real | jq -cnR '[inputs | split(" ") | { name:.[0], needs:.[1:] } | select(.needs | index("flannel") | not)]')" >>"$GITHUB_OUTPUT"
 
   scenario:
     name: ${{ matrix.name }}

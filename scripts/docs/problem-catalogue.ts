@@ -91,7 +91,10 @@ export const problemCodes: Catalogue = {
   namesake: ['The node of another machine has the name of a host.', 'Rename the host, or remove the node.'],
   'needs-host': ['A necessary host is down or has failed.', 'Repair it, or remove its node.'],
   'new': ['A host has not joined yet.', 'Run `apply`.'],
-  'network-policy': ['The pod network ignores a NetworkPolicy.', 'Install a component that enforces it.'],
+  'network-policy': [
+    'A NetworkPolicy has no effect on some or all nodes.',
+    'Turn on its enforcement, or accept that.',
+  ],
   'newer-format': ['A newer tsplay has written the record of objects.', 'Use that version.'],
   'node-failed': ['A node has failed during its change.', 'Correct the cause, and repeat the command.'],
   'node-kept': ['A former node could not be removed.', 'Correct the cause, and repeat the command.'],
@@ -137,7 +140,7 @@ export const problemCodes: Catalogue = {
   ],
   runtime: ['The container runtime does not work.', 'Read its log, and start it.'],
   'scheduled-backup': [
-    'A scheduled backup has failed, lacked space, or is overdue.',
+    'A scheduled backup has failed, lacked space, or is overdue; or k3s ignores its settings.',
     'Read its log on the server.',
   ],
   'second-cluster': ['An empty server could create a second cluster.', 'Make all servers reachable.'],
@@ -216,6 +219,7 @@ export const warningCodes: Catalogue = {
   'plain-secrets': ['Secrets are not encrypted.', 'Follow the message.'],
   preflight: ['A host works, but has a weakness.', 'Follow the message.'],
   'removed-api': ['A client uses an API that the new version removes.', 'Update that client first.'],
+  'retired-token': ['A restore has made a replaced token valid again.', 'Run `token`.'],
   traefik: ["Traefik's chart may ignore some of your values.", 'Move them as the message says.'],
   zones: ['One zone has a majority of the etcd members.', 'Spread the servers.'],
 }

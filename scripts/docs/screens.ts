@@ -21,7 +21,7 @@ export const recordedScreens = () =>
     )
 
 /** Uses the addresses, the version and the user of the manual, and leaves out the settings that only the lab needs. Columns stay aligned. */
-const asInManual = (text: string): string =>
+const asInManual = (text: string, version: string): string =>
   text
     .replace(
       /198\.51\.100\.([\d[\]:]+)( {2})?/g,
@@ -34,20 +34,23 @@ const asInManual = (text: string): string =>
     // The headings of those settings.
     .replace(/^(?:(?:agent|server)-\d(?:, )?)+\n(?! {2}[-+~?] )/gm, '')
     .replace(/^Done in .*\n/m, '')
-    .replace(/v1\.3\d\.\d(?=\+k3s)/g, 'v1.37.2')
+    .replace(/v1\.3\d\.\d(?=\+k3s)/g, version)
     .replaceAll('debian', 'ubuntu')
 
 /** Fills the code block after each `<!-- screen: NAME -->` with the command of a transcript that has `# screen: NAME`. */
-const withScreens = (page: string): string =>
+const withScreens = (page: string, version: string): string =>
   page.replace(/(?<=<!-- screen: (\S+) -->\n```\n)[\s\S]*?(?=^```$)/gm, (_, name: string) => {
     const screen = recordedScreens().find(({ command }) => new RegExp(`# screen: ${name}( |$)`).test(command))
     if (!screen) throw new Error(`no transcript has the screen '${name}'`)
-    return asInManual(`$ ${screen.command.replace(/ +#.*/, '')}\n${screen.output}\n`)
+    return asInManual(`$ ${screen.command.replace(/ +#.*/, '')}\n${screen.output}\n`, version)
   })
+
+/** A page that creates a cluster shows the version that it has chosen. */
+const versionOf = (page: string): string => /--k3s-version (v[\d.]+)/.exec(page)?.[1] ?? 'v1.37.4'
 
 export const screenPages = (): Record<string, () => string> =>
   Object.fromEntries(
     ['README.md', ...readdirSync(new URL('docs', root)).map((name) => `docs/${name}`)]
       .filter((path) => path.endsWith('.md') && read(path).includes('<!-- screen: '))
-      .map((path) => [path, () => withScreens(read(path))]),
+      .map((path) => [path, () => withScreens(read(path), versionOf(read(path)))]),
   )

@@ -80,6 +80,9 @@ export const registry = {
   'k3s-losses': k3s(
     'three servers with ufw: an agent, the first server, another one, two and all of them are off, reinstalled, replaced, or back with old data',
   ),
+  'k3s-lists': k3s(
+    '`firewall_api_from` without a firewall: scale, rejoin, more servers, a dead agent, a restore; a failed first start, a deleted Node, former external addresses',
+  ),
   'k3s-random': k3s('seeded operations and faults on three servers, compared with a model'),
   'k3s-backups': k3s(
     'a SQLite database of 300 MB under constant writes, with `sqlite3` and with Python; scheduled and copied backups; a full disk; the schedule after a move to etcd',
@@ -175,6 +178,10 @@ export const registry = {
   'kubeadm-losses': kubeadm(
     'three servers with `api_vip`: a reinstalled agent and server; the refusal while a former server works; all servers replaced, with an interrupted restore',
     'the other cases of `k3s-losses`',
+  ),
+  'kubeadm-lists': kubeadm(
+    '`firewall_api_from` without a firewall: scale and rejoin of an agent',
+    'new servers',
   ),
   'kubeadm-random': kubeadm('seeded operations and faults, compared with a model', 'three servers'),
   'kubeadm-schedule': kubeadm('scheduled backups: the timer, the retention, restores', 'several servers'),

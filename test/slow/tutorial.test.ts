@@ -27,7 +27,7 @@ const prefix = join(home, 'global')
 const resetHosts = () => Promise.all(Object.values(manualHosts).map((name) => lab.fresh(name)))
 const addressOf = (name: string): string => lab.hosts.find((host) => host.name === name)!.address
 
-const [install = '', ...quickStart] = blocksOf(lab, 'README.md', { 'v1.37.2+k3s1': oldVersion })
+const [install = '', ...quickStart] = blocksOf(lab, 'README.md', { 'v1.37.4+k3s1': oldVersion })
 const [tutorialInstall = '', ...tutorial] = tutorialBlocks(lab, oldVersion, newVersion)
 
 /** Runs the blocks in one terminal and returns the screen. Fails if any command fails. */

@@ -22,6 +22,9 @@
 
 - import_tasks: install-nft.yaml
 
+- include_tasks: check-proxy.yaml
+  when: firewall_closes_more
+
 - import_tasks: loadable.yaml
 
 - name: Record what the run closes

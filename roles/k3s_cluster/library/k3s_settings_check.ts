@@ -11,7 +11,7 @@ export const k3sSettingsCheckModule = defineControl({
     summary: 'Check the release and the settings of k3s for a host',
     description: 'Returns `problems` and `warnings` for the module `kube_preflight`. Changes nothing.',
     examples: [
-      '- k3s_settings_check: { release: v1.37.2+k3s1, files: [audit.yaml] }\n  register: kube_check',
+      '- k3s_settings_check: { release: v1.37.4+k3s1, files: [audit.yaml] }\n  register: kube_check',
     ],
   },
   args: z.strictObject({

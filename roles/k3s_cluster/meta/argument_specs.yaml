@@ -2,7 +2,7 @@ argument_specs:
   main:
     short_description: Has the settings of k3s, and its steps for the shared roles.
     options:
-      k3s_version: { type: str, description: 'The k3s version, such as v1.37.2+k3s1. Without it and k3s_channel, nodes keep their current version.' }
+      k3s_version: { type: str, description: 'The k3s version, such as v1.37.4+k3s1. Without it and k3s_channel, nodes keep their current version.' }
       k3s_channel: { type: str, description: 'Without k3s_version: install the newest version of a channel, which is stable, latest or a minor version such as v1.37. If the lookup fails, a running cluster keeps its version.' }
       k3s_channel_url: { type: str, default: 'https://update.k3s.io/v1-release/channels', description: 'The URL where tsplay looks up channels, from your machine.' }
       token: { type: str, no_log: true, description: "The secret of the servers. Without it, the first server generates one. Uploads to S3 need it." }

@@ -6,7 +6,7 @@ export const k3sDockerCheckModule = defineControl({
   doc: {
     summary: 'Check the settings of a k3s cluster of Docker containers',
     description: 'Contacts no host, and changes nothing.',
-    examples: ['- k3s_docker_check: { cluster: { name: dev, version: v1.37.2+k3s1 } }'],
+    examples: ['- k3s_docker_check: { cluster: { name: dev, version: v1.37.4+k3s1 } }'],
   },
   args: z.strictObject({ cluster: requestArgument.describe('As for `k3s_docker_cluster`.') }),
   readOnly: true,

@@ -59,7 +59,7 @@ export const k3sDockerClusterModule = defineModule({
     description:
       'Waits until each container has a node. Returns `url`, `kubectl` (a command for the host), `without_network`, `nodes` (each with `name`, and `since` ' +
       'if it was started again), `surplus` (agents beyond the wanted number), `to_drain` (those of them that work) and `to_cordon`.',
-    examples: ['- k3s_docker_cluster: { cluster: { name: dev, version: v1.37.2+k3s1, agents: 2 } }'],
+    examples: ['- k3s_docker_cluster: { cluster: { name: dev, version: v1.37.4+k3s1, agents: 2 } }'],
   },
   args,
   async probe(host, { cluster, timeout }): Promise<Found> {

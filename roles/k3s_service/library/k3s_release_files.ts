@@ -20,7 +20,7 @@ export const k3sReleaseFilesModule = defineControl({
     description:
       'Returns `release`, `folder` (the directory of the release), `listed` (the files that have a ' +
       'checksum), `stamp` (changes when a file does) and, with `arch`, `binary`, `images` and `scripts` for hosts of that architecture.',
-    examples: ['- k3s_release_files: { root: /srv/k3s, release: v1.37.2+k3s1 }\n  register: release'],
+    examples: ['- k3s_release_files: { root: /srv/k3s, release: v1.37.4+k3s1 }\n  register: release'],
   },
   args: z.strictObject({
     root: path.describe('Directory with the files of one release, or with a subdirectory for each release.'),
@@ -30,7 +30,7 @@ export const k3sReleaseFilesModule = defineControl({
         'All files in the directory and its subdirectories. Default: the module lists them, and those of a directory ' +
           'next to `root` that has the name of the release.',
       ),
-    release: text.nullable().default(null).describe('The release, such as v1.37.2+k3s1.'),
+    release: text.nullable().default(null).describe('The release, such as v1.37.4+k3s1.'),
     arch: text.optional().describe('Architecture of the host, as in `facts.arch`.'),
     verify: bool
       .default(false)

@@ -18,7 +18,7 @@ const args = z
     voter: bool
       .optional()
       .describe('Wait until the condition EtcdIsVoter of the node has this value. k3s sets it.'),
-    version: name.optional().describe('Wait until the node runs this version, such as v1.37.2+k3s1.'),
+    version: name.optional().describe('Wait until the node runs this version, such as v1.37.4+k3s1.'),
     absent: bool.default(false).describe('Wait until the cluster no longer has the node.'),
     api: bool.default(false).describe('Wait until the API server is ready (/readyz).'),
     kubectl,

@@ -9,7 +9,7 @@ const binaryNames: Readonly<Record<string, string>> = {
 }
 
 const releaseName = /^v?(\d+\.\d+\.\d+(?:-[a-z0-9]+)?)[-+_](k3s\d+)$/
-/** Parses a directory name such as `v1.37.2+k3s1` or `1.37.1-k3s1` into a release name. */
+/** Parses a directory name such as `v1.37.4+k3s1` or `1.37.1-k3s1` into a release name. */
 const releaseOf = (name: string): string | undefined => {
   const [, version, build] = releaseName.exec(name) ?? []
   return version === undefined ? undefined : `v${version}+${build}`
@@ -48,7 +48,7 @@ export function findReleaseFolder(root: string, files: readonly string[], releas
   if (availableReleases.length === 0)
     throw new ReleaseFilesError(
       wrongSetting('airgap_dir', `airgap_dir ${root} contains no k3s version`, {
-        text: `Put the files of a version into it, or into a subdirectory such as ${release ?? 'v1.37.2+k3s1'}, or download them`,
+        text: `Put the files of a version into it, or into a subdirectory such as ${release ?? 'v1.37.4+k3s1'}, or download them`,
         command: 'download',
       }),
     )

@@ -16,7 +16,7 @@ export function settingsProblems({ release, missing_at, files }: Given): readonl
       ),
     ...(release === null || /^v1\.\d+\.\d+(-[a-z0-9.]+)?\+k3s\d+(-[a-z0-9.]+)?$/.test(release)
       ? []
-      : [`release: '${release}' is not a k3s version, such as v1.37.2+k3s1`]),
+      : [`release: '${release}' is not a k3s version, such as v1.37.4+k3s1`]),
     ...(missing_at === null ? [] : [`release: there is no ${release} at ${missing_at}`]),
   ]
 }

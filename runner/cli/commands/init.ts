@@ -23,7 +23,7 @@ import { clusterName } from './init-name.js'
 import type { CommandContext } from './options.js'
 
 /** The version of the examples. A channel would let any later run upgrade the cluster. */
-const defaultRelease = 'v1.37.2+k3s1'
+const defaultRelease = 'v1.37.4+k3s1'
 
 const initOptions = {
   from: {

@@ -175,7 +175,7 @@ export const getUrl = defineModule({
       'existing file. `url_username` is sent to the server of `url` only; `headers` also follow its redirects. On hosts that have only the ' +
       'wget of busybox, the process list shows URL and headers during the download.',
     examples: [
-      '- name: Download k3s\n  get_url:\n    url: https://github.com/k3s-io/k3s/releases/download/v1.37.2%2Bk3s1/k3s\n    checksum: sha256:https://github.com/k3s-io/k3s/releases/download/v1.37.2%2Bk3s1/sha256sum-amd64.txt\n    dest: /usr/local/bin/k3s\n    mode: "0755"',
+      '- name: Download k3s\n  get_url:\n    url: https://github.com/k3s-io/k3s/releases/download/v1.37.4%2Bk3s1/k3s\n    checksum: sha256:https://github.com/k3s-io/k3s/releases/download/v1.37.4%2Bk3s1/sha256sum-amd64.txt\n    dest: /usr/local/bin/k3s\n    mode: "0755"',
       '- name: Download for hosts without internet access\n  get_url: { url: https://example.org/agent.tgz, dest: /opt/agent.tgz, via: controller }',
     ],
   },

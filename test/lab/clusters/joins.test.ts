@@ -6,6 +6,7 @@ import { join } from 'node:path'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import { eventually } from '../../real/driver/eventually.js'
 import { deadServerAddress, formerExternalAddress } from '../../real/k3s/joins.js'
+import { LossyCluster } from '../../real/losses/cluster.js'
 import {
   expectStrangerOut,
   refusedRejoins,
@@ -13,8 +14,7 @@ import {
   scaleDownAndUp,
   sourceSettings,
   startStranger,
-} from '../../real/k3s/sources.js'
-import { LossyCluster } from '../../real/losses/cluster.js'
+} from '../../real/network/lists.js'
 import { k3sHosts } from '../k3s/hosts.js'
 import { openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'

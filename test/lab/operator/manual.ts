@@ -19,4 +19,4 @@ export const blocksOf = (lab: Lab, page: string, releases: Readonly<Record<strin
   )
 
 export const tutorialBlocks = (lab: Lab, first: string, second: string): string[] =>
-  blocksOf(lab, 'docs/tutorial.md', { 'v1.36.4+k3s1': first, 'v1.37.2+k3s1': second })
+  blocksOf(lab, 'docs/tutorial.md', { 'v1.36.4+k3s1': first, 'v1.37.4+k3s1': second })

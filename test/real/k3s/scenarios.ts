@@ -6,6 +6,7 @@ import { options } from '../driver/options.js'
 import { testedBuild } from '../driver/program.js'
 import type { Scenario } from '../driver/scenario.js'
 import { k3sLosses } from '../losses/scenario.js'
+import { k3sLists } from '../network/lists-scenario.js'
 import { secretsSteps } from '../objects/packaged.js'
 import { objectsScenario } from '../objects/scenario.js'
 import { traefikSteps } from '../objects/traefik.js'
@@ -15,7 +16,6 @@ import { dailyOrder } from '../shared/daily-uses.js'
 import { earlierSteps } from '../shared/earlier.js'
 import { ExampleCluster } from './example.js'
 import { installDatabase, installSqlite, removeNameServers } from './services.js'
-import { k3sSources } from './sources-scenario.js'
 import { checkAfter, steps } from './steps.js'
 import { type TopologyName, topologies } from './topologies.js'
 import { tutorialScenario } from './tutorial.js'
@@ -84,7 +84,7 @@ export const k3sScenarios = {
   ),
   'k3s-tutorial': tutorialScenario(testedBuild.program),
   'k3s-losses': k3sLosses,
-  'k3s-sources': k3sSources,
+  'k3s-lists': k3sLists,
   'k3s-offsite-etcd': offsiteScenario('etcd'),
   'k3s-offsite-sqlite': offsiteScenario('sqlite'),
   'k3s-secrets': {

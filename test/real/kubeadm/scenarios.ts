@@ -3,6 +3,7 @@ import { Cluster } from '../driver/cluster.js'
 import { options } from '../driver/options.js'
 import type { Scenario } from '../driver/scenario.js'
 import { kubeadmLosses } from '../losses/scenario.js'
+import { kubeadmLists } from '../network/lists-scenario.js'
 import { packets } from '../network/packets.js'
 import { objectsScenario } from '../objects/scenario.js'
 import { offsiteScenario } from '../offsite/scenario.js'
@@ -182,5 +183,6 @@ export const kubeadmScenarios = {
   'kubeadm-plans': plansScenario,
   'kubeadm-objects': objectsScenario(false),
   'kubeadm-losses': kubeadmLosses,
+  'kubeadm-lists': kubeadmLists,
   'kubeadm-offsite': offsiteScenario('kubeadm'),
 }

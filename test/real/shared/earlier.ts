@@ -36,7 +36,7 @@ export async function earlierCreate(cluster: Cluster): Promise<void> {
 export async function earlierKept(cluster: Cluster): Promise<void> {
   const script =
     'systemctl show -P MainPID k3s k3s-agent kubelet containerd; pidof kube-apiserver etcd || true'
-  const pids = () => cluster.onAll(script, [...servers, 'agent-1', 'agent-2'])
+  const pids = () => cluster.onAll(script, [...new Set([...cluster.hosts, 'agent-2'])])
   const before = await pids()
   const plan = JSON.parse((await cluster.run(['plan', '-i', 'inventory.yaml', '-o', 'json'])).stdout)
   const changes: string[] = plan.changes.map(({ text }: { text: string }) => text)

@@ -74,7 +74,7 @@ function settingsOf(request: Request, { network }: Found, fresh: boolean): Setti
     const defaults = { servers: 1, port: 6443, publish: [], server_args: [], agent_args: [], run_args: [] }
     const { image, ...rest } = { ...defaults, address: request.default_address, ...stored, ...given }
     if (image === undefined)
-      throw refusal(`a new cluster needs a version: add ${optionText('k3s_version', 'v1.37.2+k3s1')}`)
+      throw refusal(`a new cluster needs a version: add ${optionText('k3s_version', 'v1.37.4+k3s1')}`)
     return { image, ...rest }
   }
   if (stored === undefined) throw refusal(`the network ${request.name} is gone: ${recreateHint()}`)

@@ -40,7 +40,7 @@ export const requestArgument = z.strictObject({
     .refine((count) => [1, 3, 5, 7].includes(count), 'must be 1, 3, 5 or 7')
     .nullish()
     .describe('Number of servers.'),
-  version: matching(/^v\d+\.\d+\.\d+(?:-rc\d+)?[+-]k3s\d+$/, 'must be a version such as v1.37.2+k3s1')
+  version: matching(/^v\d+\.\d+\.\d+(?:-rc\d+)?[+-]k3s\d+$/, 'must be a version such as v1.37.4+k3s1')
     .nullish()
     .describe('The k3s version.'),
   image: word.nullish().describe('The image, with a tag unless `version` is set.'),
