@@ -39,7 +39,7 @@
     # Only the joining hosts have the plan of the joins. It includes the first removals.
     - name: Keep the plan so far, and assume its removals in check mode
       set_fact:
-        kube_earlier_plans: ["<%= hostvars[kube_joining[0]].kube_plan %>"]
+        kube_earlier_plans: ["<%= hostvars[kube_joining[0]].kube_join_plan %>"]
         kube_assumed_gone: "<%= ansible_check_mode ? (vars.kube_removed_nodes ?? []).map(node => node.name) : [] %>"
       run_once: true
       when: kube_operation.removes === 'surplus'

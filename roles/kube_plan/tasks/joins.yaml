@@ -7,3 +7,8 @@
   vars:
     kube_request: "<%= { ...kube_earlier_request, converges: true, phases: [...kube_earlier_request.phases, ...kube_joins] } %>"
     kube_earlier_request: "<%= vars.kube_removal_request ?? { phases: [] } %>"
+
+# The next survey of a joined host clears kube_plan.
+- name: Keep the plan of the joins
+  set_fact: { kube_join_plan: <%= kube_plan %> }
+  run_once: true
