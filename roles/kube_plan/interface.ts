@@ -56,7 +56,8 @@ export interface Results {
   /** The turn of this host in a play without a phase. */
   kube_own_turn: Turn
   /** The joins that are planned together with a removal. */
-  kube_join_plan: Results['kube_plan']
   kube_join_phases: readonly Phase[]
+  /** The plan with these joins. */
+  kube_join_plan: Results['kube_plan']
   kube_earlier_plans: readonly Results['kube_plan'][]
 }

@@ -28,7 +28,7 @@ function isAnsibleRole(path: string, files: Files): boolean {
 export const isNamesake = (path: string, files: Files): boolean =>
   isSharedName(path, files) && isAnsibleRole(path, files)
 
-export const isShippedRoleName = (path: string, files: Files): boolean =>
+const isShippedRoleName = (path: string, files: Files): boolean =>
   basename(path) !== sharedCode && files.isDirectory(`${shippedFolder('roles', files)}/${basename(path)}`)
 
 /** Whether a role of the project takes the place of a shipped one. */
