@@ -228,7 +228,7 @@ export const registry = {
   'vm-kubeadm': kubeadm('the steps of `vm-k3s`. Docker needs `--cri-dockerd`'),
   'vm-policies': entry('flannel')(
     'kube-network-policies with flannel: an interrupted creation, a join, a dropped packet, a kernel without queues, turning it off and on, a missing image',
-    'the published image; egress rules; a restore',
+    'the published image; egress rules; a restore. The steps `off` and `on` have not run yet',
   ),
   'vm-nested': entry()(
     'the lab inside that virtual machine, with the stand-in: the setup of a fresh clone, create, a reboot, a power cut, reset',

@@ -3,9 +3,9 @@
   block:
     - include_role: { name: kube_cluster, tasks_from: steps/ports }
 
-    - include_tasks: requirements.yaml
+    - include_tasks: table/requirements.yaml
       when: firewall_required.length > 0
 
     # Only an installation shows that the package can be had.
-    - include_tasks: install-nft.yaml
+    - include_tasks: table/install-nft.yaml
       when: firewall_required.length > 0

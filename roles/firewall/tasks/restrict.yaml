@@ -1,7 +1,7 @@
 # Decides what tsplay's own table restricts on this host.
-- import_tasks: saved.yaml
+- import_tasks: table/saved.yaml
 
-- include_tasks: end-trial.yaml
+- include_tasks: table/end-trial.yaml
   when: kube_is_server && kubeHasTable(facts.firewall) && !firewall_had.includes('api')
 
 - include_role: { name: kube_cluster, tasks_from: steps/ports }
@@ -13,7 +13,7 @@
     firewall_overlay: "<%= firewall_had.includes('overlay') ? 'closed' : firewall_is_exposed && kube_installed.role !== null ? 'open' : null %>"
   when: firewall_may_restrict || firewall_table_now.stdout !== ''
 
-- import_tasks: requirements.yaml
+- import_tasks: table/requirements.yaml
   when: firewall_required.length > 0 && (firewall_closes_more || kube_installed.role === null)
 
 - include_tasks: table.yaml

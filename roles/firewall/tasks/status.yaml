@@ -1,6 +1,6 @@
-- import_tasks: loaded.yaml
+- import_tasks: table/loaded.yaml
 
-- import_tasks: saved.yaml
+- import_tasks: table/saved.yaml
 
 - name: Record what the table restricts
   set_fact: { firewall_state: { subjects: <%= firewall_loaded_subjects %>, is_on_trial: <%= firewall_is_on_trial %> } }

@@ -20,12 +20,12 @@
     file: <%= firewall_table_now.stdout %>
   register: firewall_table
 
-- import_tasks: install-nft.yaml
+- import_tasks: table/install-nft.yaml
 
 - include_tasks: check-proxy.yaml
   when: firewall_closes_more
 
-- import_tasks: loadable.yaml
+- import_tasks: table/loadable.yaml
 
 - name: Record what the run closes
   set_fact: { firewall_closes: "<%= kube_installed.role === null || !firewall_can_load ? [] : firewall_subjects.filter(subject => !firewall_had.includes(subject)) %>" }
@@ -49,7 +49,7 @@
 - include_tasks: api-trial.yaml
   when: firewall_closes.includes('api') && kube_api_host !== null && !ansible_check_mode
 
-- import_tasks: load.yaml
+- import_tasks: table/load.yaml
   when: firewall_can_load
 
 - name: Leave the table for the nft of the distribution

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { k3sSettingsCheckModule } from '../../../roles/k3s_cluster/library/k3s_settings_check.js'
 import { findingProblems } from '../../../roles/lib/host/preflight/findings.js'
+import { preflightTargets } from '../../../roles/lib/host/preflight/targets.js'
 import { settingsProblems } from '../../../roles/lib/k3s/settings.js'
 import { kubePreflightModule } from '../../../roles/preflight/library/kube_preflight.js'
 import { type HostFixture, onEach } from './variables.js'
@@ -26,7 +27,7 @@ const facts = {
     default_ipv6: { interface: null },
     interfaces: [{ name: 'eth0', mac: null as string | null, ipv4: ['192.0.2.1'], ipv6: [] }],
   },
-  firewall: { ufw: 'inactive', firewalld: 'absent', nftables: 'inactive' },
+  firewall: { ufw: 'inactive', firewalld: 'absent', nftables: 'inactive', nftables_tables: [] as string[] },
   k3s: { role: null as string | null, service: 'absent', installed: null },
 }
 const withMac = (mac: string) => ({
@@ -358,6 +359,15 @@ it('tests the load balancer from a new node only if a server is running', () => 
   }
   expect(evaluateWith('active', '192.0.2.10')).toBe('192.0.2.10/6443')
   expect([evaluateWith('absent', '192.0.2.10'), evaluateWith('active', 's')]).toEqual(['', ''])
+})
+
+it("leaves out only the ports that tsplay's own table can close", () => {
+  const ports = { server: true, etcd: true, agent: true }
+  const own = { ...ports, api: 6443, listeners: [], pod_ports: [], kernel_module: null, vpn_networks: [] }
+  const targets = (closed: string[]) => preflightTargets(own, [{ address: 'a', ports, closed }]).peers
+  expect(targets([])).toEqual(['a/6443', 'a/2379', 'a/2380', 'a/10250'])
+  expect(targets(['6443', '30000-32767'])).toEqual(['a/2379', 'a/2380', 'a/10250'])
+  expect(targets(['6443', '2380-32767'])).toEqual(['a/2379'])
 })
 
 it.each([

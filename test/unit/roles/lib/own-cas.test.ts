@@ -77,6 +77,7 @@ function plainRoot(): Pair {
 }
 
 it('reports a chain of the API that current versions of k3s ignore', async () => {
+  needsTools('openssl')
   const plain = plainRoot()
   const below = ca('api', plain)
   const files = { ...pair('root-ca', plain), ...pair('ca', below), ...pair('etcd/ca', ca('etcd', plain)) }

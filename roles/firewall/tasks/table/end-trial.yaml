@@ -1,4 +1,4 @@
-- import_tasks: loaded.yaml
+- import_tasks: table/loaded.yaml
 
 - name: End the trial of an interrupted run
   vars: { tsplay_changes: [end the unconfirmed restriction of the API] }
