@@ -38,8 +38,8 @@ export const unit = {
   // Reading the program anew for every file would take longer than most of them.
   isolate: false,
   // A bound against hanging, not a measure: a busy machine may take long.
-  testTimeout: 120_000,
-  hookTimeout: 120_000,
+  testTimeout: 300_000,
+  hookTimeout: 300_000,
 }
 
 const processes = {

@@ -6,10 +6,6 @@
   include_tasks: restrict.yaml
   when: firewall_restricts && (firewall_may_restrict || facts.firewall.nftables !== 'absent')
 
-- name: Let a table from before manage_firewall was turned off admit all nodes
-  include_tasks: admit-here.yaml
-  when: firewall_is_node && !manage_firewall && kubeHasTable(facts.firewall)
-
-- name: Let the nodes outside the run admit the joining ones
+- name: Admit the nodes to the tables that this run does not plan
   include_tasks: admit.yaml
-  when: [firewall_is_node, kube_installed.role === null, firewall_outside.length > 0]
+  when: firewall_is_node && (firewall_keeps_table || firewall_joins_outside)

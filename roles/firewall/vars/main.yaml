@@ -65,6 +65,7 @@ firewall_cluster:
 # What tsplay's own table restricts. It is only for nodes; firewall_had is what its file has now.
 firewall_is_node: true
 firewall_restricts: <%= manage_firewall && firewall_is_node %>
+firewall_keeps_table: <%= !manage_firewall && kubeHasTable(facts.firewall) %>
 firewall_listed: <%= kubeListedSubjects({ manage_firewall, firewall_api_from, firewall_web_from, firewall_node_ports_from }, kube_is_server) %>
 firewall_had: <%= kubeTableSubjects(vars.firewall_table_now?.stdout ?? '') %>
 firewall_loaded_subjects: <%= kubeTableSubjects(vars.firewall_loaded?.stdout ?? '') %>
@@ -98,6 +99,7 @@ firewall_node_sources: <%= kubeNodeSources(firewall_all_peers, firewall_networks
 firewall_unread: <%= firewall_listed_peers.filter(peer => peer.facts === null).map(peer => peer.host) %>
 firewall_excluded: <%= firewall_unread.filter(host => !ansible_play_hosts_all.includes(host) && !groups.tsplay_skipped?.includes(host)) %>
 firewall_outside: <%= firewall_excluded.filter(host => kube_answering.includes(host) || firewall_may_restrict || firewall_has_public_node) %>
+firewall_joins_outside: <%= kube_installed.role === null && firewall_outside.length > 0 %>
 firewall_has_public_node: <%= kubeHasPublicAddress(firewall_node_sources.addresses.map(source => source.split('/')[0]), firewall_networks) %>
 
 # Arguments of nftables.sh.

@@ -33,35 +33,13 @@
     quiet: true
   when: kube_is_server && k3s_running !== null && k3s_running !== k3s_release
 
-- name: Check that the settings of the snapshots have an effect
-  kube_refuse:
-    problems: "<%= k3sSnapshotSettingProblems(k3s_settings, k3s_external_database ? 'external' : k3s_has_etcd ? 'etcd' : 'sqlite') %>"
-    outcome: Nothing was changed
+- name: Check the settings of the snapshots
+  include_tasks: snapshots.yaml
   when: kube_is_server && !k3s_keeps_settings
 
-- name: Check that a copy of the token is outside the cluster
-  assert:
-    code: token-copy
-    that: k3s_token_given || (k3s_settings['token'] ?? k3s_settings['token-file']) !== undefined
-    fail_msg: a snapshot in S3 is useless without the token, which only the servers would have
-    remedies:
-      - For a new cluster, set `token` in the inventory to a long random text, and encrypt it with tsplay vault encrypt-string
-      - For a running cluster, set it to the part after the last colon in <%= k3s_server_data_dir %>/server/token
-    quiet: true
-  when: k3s_enables_uploads
-
 - name: Check that the new version accepts the CA
+  include_tasks: chain.yaml
   when: kube_is_server && k3sBeginsCheckingChain(k3s_running, k3s_release)
-  block:
-    - name: Read the CA of the API
-      inspect: { script: '[ ! -e "$1" ] || cat "$1"', argv: ['<%= k3s_data_dir %>/server/tls/server-ca.crt'] }
-      register: k3s_server_ca
-
-    - name: Refuse a chain that the new version ignores
-      kube_refuse: { problems: "<%= k3sChainProblems(k3s_server_ca.stdout, k3s_release) %>" }
-
-- include_role: { name: k3s_cluster, tasks_from: s3/check-folder }
-  when: k3s_is_voter && !k3s_keeps_settings && k3sBeginsPruning({ ...k3s_settings, ...k3s_snapshot_settings }, k3s_servers, hostvars)
 
 # The plan itself is made once the hosts are prepared, when it is known which of them restart.
 - name: Check the quorum and the version skew

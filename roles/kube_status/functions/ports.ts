@@ -1,6 +1,6 @@
 import { pure } from 'tsplay'
 import type { Variables as ClusterVariables } from 'tsplay/roles/kube_common/interface.js'
-import type { Hosts, HostVars, Text } from 'tsplay/roles/lib/cluster/types.js'
+import type { Hosts, HostVars, Installed } from 'tsplay/roles/lib/cluster/types.js'
 import { preflightTargets } from 'tsplay/roles/lib/host/preflight/targets.js'
 import type { Patient } from 'tsplay/roles/lib/status/diagnosis/types.js'
 
@@ -33,11 +33,13 @@ export const kubeBlockedPorts = pure(
 )
 
 /** Returns the `ADDRESS/PORT` of the server in an agent's settings, or nothing if it is a server of the inventory. */
-export const kubeOtherServer = pure((url: Text, serverNames: Readonly<Record<string, Hosts>>): string => {
-  const { hostname, port } = URL.parse(url ?? '') ?? {}
-  const address = hostname?.replace(/^\[|\]$/g, '')
-  return !address || Object.values(serverNames).flat().includes(address) ? '' : `${address}/${port || 443}`
-})
+export const kubeOtherServer = pure(
+  ({ server: url }: Installed, serverNames: Readonly<Record<string, Hosts>>): string => {
+    const { hostname, port } = URL.parse(url ?? '') ?? {}
+    const address = hostname?.replace(/^\[|\]$/g, '')
+    return !address || Object.values(serverNames).flat().includes(address) ? '' : `${address}/${port || 443}`
+  },
+)
 
 /** Reads from the output of preflight's probe.sh whether that server has not accepted a connection. */
 export const kubeDeadServer = pure(

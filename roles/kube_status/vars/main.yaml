@@ -27,7 +27,7 @@ kube_status_peers: <%= ansible_play_hosts.filter(host => hostvars[host].kube_own
 kube_status_servers: <%= kube_status_peers.filter(host => kube_servers.includes(host)) %>
 kube_status_targets: "<%= kubeStatusTargets(inventory_hostname, kube_is_server ? kube_status_peers : kube_status_servers, kube_addresses, hostvars, kube_distribution) %>"
 
-kube_status_other_server: "<%= kube_is_server ? '' : kubeOtherServer(facts.k3s?.server ?? null, kube_server_names) %>"
+kube_status_other_server: "<%= kube_is_server ? '' : kubeOtherServer(facts[kube_distribution], kube_server_names) %>"
 
 # The argument `hosts` of the module kube_status.
 kube_status_hosts: <%= kubeStatusHosts({ kube_nodes, ansible_play_hosts_all, hostvars, kube_status_silent, kube_servers }) %>

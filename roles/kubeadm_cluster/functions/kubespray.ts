@@ -41,7 +41,7 @@ const ownPattern = new RegExp(
   `^(${[
     'kubeadm_(version|pod_(network|subnet)|service_subnet|dns_domain|image_repository|listen_port|(cluster|proxy|kubelet)_config)',
     'kubeadm_(kubelet_args|patches|files|encrypt_secrets|schedulable|hostname|advertise_address|ignore_preflight_errors|timeout)',
-    'kubeadm_(install|bin_dir|mirror|package_repository|network_manifest|calico_vxlan_mode|helm(_version|_sha256|_mirror)?|mode)',
+    'kubeadm_(install|bin_dir|mirror|package_repository|network_(manifest|policy|policy_image)|calico_vxlan_mode|helm(_version|_sha256|_mirror)?|mode)',
     'kubeadm_(backup_(schedule|retention|host_dir)|external_ca|etcd_(group|version|mirror|args))',
     '(containerd|crio)_packages|containerd_cni_(bin|conf)_dir',
   ].join('|')})$`,

@@ -26,6 +26,8 @@ export interface Installed {
   readonly installed: string | null
   /** Set if an unfinished restore has begun to replace the data of this server. */
   readonly restoring?: boolean
+  /** The URL in the settings of a k3s node through which it joins. */
+  readonly server?: Text
   readonly unfinished?: readonly UnfinishedOperation[]
   readonly empty_token?: EmptyToken
 }

@@ -30,18 +30,6 @@ function listProblem({ name, hosts }: Setting, cluster: Cluster): [string, strin
 export function ingressFindings(cluster: Cluster): Finding[] {
   const { settings, settingOf, run } = cluster
   const found = settings.flatMap((at) => {
-    if (at.name === 'firewall_web_enforce') {
-      // It is harmless where it says what the list does.
-      const lists = at.hosts.map((host) => settingOf(host, 'firewall_web_from'))
-      const agrees = bool.safeParse(at.value).data
-        ? lists.every((list) => list?.isComputed || [list?.value || []].flat().length > 0)
-        : !lists.some((list) => restricts(list?.value))
-      const hint =
-        'delete it. To admit everybody, set the list to [any]; to admit only nodes and pods, to [127.0.0.1]'
-      return agrees
-        ? []
-        : refusal(at, `'${at.name}' is not a setting: a list in firewall_web_from is always enforced`, hint)
-    }
     if (!/^firewall_(api|web|node_ports)_from$/.test(at.name) || !restricts(at.value)) return []
     const hosts = at.hosts.filter((host) => settingOf(host, at.name) === at)
     const [cause, hint] = (hosts.length > 0 && listProblem({ ...at, hosts }, cluster)) || []

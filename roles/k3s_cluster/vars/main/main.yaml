@@ -19,6 +19,7 @@ k3s_source_server: "<%= k3s_live_servers.includes(k3s_first_server) ? k3s_first_
 # Whether this installed server must join again, because it has lost its data or its etcd member.
 k3s_rejoins: >-
   <%= facts.k3s.role === 'server' && kube_api_host !== null && k3s_is_voter && !kube_known_node?.voter && ['reinstalled', 'expelled'].includes(k3s_condition) %>
+k3s_has_flannel: <%= k3s_network.flannel_backend !== 'none' %>
 # Another server may learn of a new join token later than the one that has stored it.
 k3s_token_grace: "<%= vars.k3s_has_new_join_token === true ? 60 * cluster_timeout_factor : 0 %>"
 k3s_is_unregistered: <%= k3s_is_node && kube_api_host !== null && kube_known_node === null %>

@@ -40,7 +40,6 @@ k3s_authorities:
   service_key: service.key
   service_public_key: null
   advice: "To replace them, run <%= tsplayCommand('certificates', { ca_dir: 'DIRECTORY' }) %>"
-k3s_has_flannel: <%= k3s_network.flannel_backend !== 'none' %>
 k3s_ports: <%= k3sPorts({ k3s_network }) %>
 k3s_networks:
   pods: <%= k3s_cluster_cidrs %>

@@ -9,4 +9,4 @@
 
 # Listing the files fails if one is missing.
 - name: Check that airgap_dir has the files for this host
-  assert: { that: kubeadm_airgap_files !== null, quiet: true }
+  assert: { code: release-files, that: kubeadm_airgap_files !== null, quiet: true }

@@ -66,12 +66,7 @@ it('refuses a list with manage_firewall: false, but lets other commands run', ()
   expect(findings(inventory, { playbook: 'backup.yaml' })).toEqual([expect.stringMatching('5 warning')])
 })
 
-it.each([
-  [true, '[192.0.2.1]', 0],
-  [true, '[]', 1],
-  [false, '[192.0.2.1]', 1],
-  [false, '[any]', 0],
-])('refuses firewall_web_enforce: %s with %s only if it contradicts the list', (value, list, count) => {
-  const found = findings(cluster(`firewall_web_enforce: ${value}`, `firewall_web_from: ${list}`))
-  expect(found).toEqual(Array(count).fill(expect.stringMatching('5 error: .*always enforced')))
+it('refuses firewall_web_enforce, which cannot turn a list off', () => {
+  const found = findings(cluster('firewall_web_enforce: false', 'firewall_web_from: [192.0.2.1]'))
+  expect(found).toEqual([expect.stringMatching("5 error: nothing uses the variable 'firewall_web_enforce'")])
 })

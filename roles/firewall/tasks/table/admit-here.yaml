@@ -1,4 +1,4 @@
-- import_tasks: table/saved.yaml
+- import_tasks: saved.yaml
 
 - name: Admit the nodes
   copy: { content: <%= item.table %>, dest: <%= firewall_table_file %>, mode: '0644', validate: /usr/sbin/nft -f %s }
