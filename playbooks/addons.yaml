@@ -2,7 +2,7 @@
 - description: |
     Applies manifests, charts, namespaces, labels and taints.
     Objects of earlier runs that the inventory no longer contains are deleted. tsplay cluster does the same at its end.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
   configures: true
   listed: { Single steps and special clusters: 54 }
   options:

@@ -2,7 +2,7 @@
 - description: |
     Makes the cluster match the inventory.
     It also removes the labels, taints and objects that you removed from the inventory.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
   configures: true
   listed: { Create and inspect: 12 }
   examples:

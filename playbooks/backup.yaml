@@ -4,7 +4,7 @@
     It has a snapshot, the token and the configuration.
     It does not include volume data.
     Only you can read the directory, BACKUP_DIR/CLUSTER/TIME. tsplay restore DIRECTORY restores it.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
   listed: { Back up and restore: 30 }
   examples:
     - tsplay backup

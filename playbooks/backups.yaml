@@ -2,7 +2,7 @@
 - description: |
     Lists the backups on this machine.
     It contacts no host. tsplay restore BACKUP restores one.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
   listed: { Back up and restore: 31 }
   options:
     backup_dir: { from: parts/options.yaml }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - description: Shows when the certificates expire, and replaces them.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
   listed: { Certificates and secrets: 40 }
   examples:
     - tsplay certificates --min-days 30

@@ -2,7 +2,7 @@
 - description: |
     Creates or changes the cluster, but removes no node.
     A second run changes nothing. After an interruption, the same command continues.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
   configures: true
   listed: { Single steps and special clusters: 53 }
   options:

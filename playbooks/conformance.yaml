@@ -3,7 +3,7 @@
     Runs the node conformance test of Kubernetes.
     The hosts must not be in a cluster.
     It fetches the results and cleans up. The hosts need Docker, crictl and a kubelet: see docs/hosts.md.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
   listed: { Single steps and special clusters: 55 }
   examples:
     - tsplay conformance --limit new-host --test-image node-test:v1.37

@@ -2,7 +2,7 @@
 - description: |
     Creates, resizes or removes a k3s cluster in Docker.
     The inventory is one Docker host, such as -i localhost, for this machine. tsplay doc k3s_docker lists more options.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
   listed: { Single steps and special clusters: 56 }
   examples:
     - tsplay docker -i localhost, --k3s-version v1.37.4 --agents 2

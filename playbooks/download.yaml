@@ -2,7 +2,7 @@
 - description: |
     Downloads the binaries and images into airgap_dir.
     It contacts no host, verifies the checksums, and keeps finished files. With kubeadm, it lists the images to mirror.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
   listed: { Single steps and special clusters: 51 }
   examples:
     - tsplay download v1.37.4 --architectures amd64,arm64

@@ -2,7 +2,7 @@
 - description: |
     Adds the cluster to a kubeconfig, or gives a user access.
     Other clusters in the file are kept.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
   listed: { Create and inspect: 14 }
   examples:
     - tsplay kubeconfig --use-context

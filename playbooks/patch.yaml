@@ -3,7 +3,7 @@
     Updates packages, and reboots the hosts that need it.
     Servers come first, one at a time, then agents in batches.
     Kubernetes and the container runtime are held back. With --check, it lists the pending updates.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
   listed: { Change nodes: 24 }
   examples:
     - tsplay patch agent-1 agent-2 --check

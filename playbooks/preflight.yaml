@@ -2,7 +2,7 @@
 - description: |
     Checks whether the hosts can form a cluster.
     Changes nothing.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
   listed: { Single steps and special clusters: 50 }
   options:
     cluster_skip_unreachable: { from: parts/options.yaml }

@@ -3,7 +3,7 @@
     Prepares the hosts for a cluster.
     It installs packages, kernel settings, the container runtime, binaries and images.
     It can run in shards. It starts no node, and a host that is a node only gets the binaries and images.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
   configures: true
   listed: { Single steps and special clusters: 52 }
   checks: [kubeInventoryFindings]

@@ -2,7 +2,7 @@
 - description: |
     Reboots servers one at a time, then agents in batches.
     A server reboots only while all other etcd members work. After a failure or an interruption, the same command continues.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
   listed: { Change nodes: 25 }
   examples:
     - tsplay reboot agent-1 agent-2 --drain

@@ -2,7 +2,7 @@
 - description: |
     Removes nodes, and uninstalls Kubernetes from them.
     It works for every node: the first server too, and nodes whose host is down or no longer in the inventory.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
   listed: { Change nodes: 23 }
   examples:
     - tsplay remove-node agent-3 agent-4

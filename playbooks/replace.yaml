@@ -2,7 +2,7 @@
 - description: |
     Replaces old nodes of a pool with its other hosts.
     The pool never has fewer Ready nodes than its size. After an interruption, the same command continues.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
   configures: true
   listed: { Change nodes: 22 }
   examples:

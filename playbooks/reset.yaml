@@ -3,7 +3,7 @@
     Wipes nodes, or removes the cluster and its data.
     Named nodes and pools are drained and removed first. Without names, it shows the cluster, and asks for its name.
     With --limit, it resets only hosts that are no longer nodes.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
   listed: { Change nodes: 28 }
   examples:
     - tsplay reset agent-4 --rejoin

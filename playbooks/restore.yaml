@@ -3,7 +3,7 @@
     Restores the cluster from a backup or a snapshot.
     The servers may be empty. It can also recover from the data of one server.
     After an interruption, the same command continues.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
   listed: { Back up and restore: 33 }
   examples:
     - tsplay restore backups/shop/2026-01-01T030000Z

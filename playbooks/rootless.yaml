@@ -2,7 +2,7 @@
 - description: |
     Runs a k3s server without root, as a systemd user service.
     Experimental, as in k3s. It needs cgroup v2, and supports one host.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
   listed: { Single steps and special clusters: 57 }
   options:
     k3s_rootless_user: { type: str, flag: run-as, value: USER, description: the user who runs k3s (the user who logs in) }

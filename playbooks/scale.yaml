@@ -3,7 +3,7 @@
     Adds and removes nodes, or resizes a pool of agents.
     Nodes that are Ready are not restarted. The hosts beyond --replicas stay spares until it is raised.
     Without options, it adds new hosts and applies cluster_pool_sizes.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
   configures: true
   listed: { Change nodes: 21 }
   examples:

@@ -2,7 +2,7 @@
 - description: |
     Shows or enables encryption of Secrets, or rotates keys.
     A change encrypts all Secrets again, and restarts the servers one at a time. After an interruption, the same command continues.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
   configures: true
   listed: { Certificates and secrets: 42 }
   examples:

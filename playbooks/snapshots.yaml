@@ -2,7 +2,7 @@
 - description: |
     Lists the snapshots on the servers and in S3.
     tsplay restore --snapshot NAME restores one.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
   listed: { Back up and restore: 32 }
   result: true
   possible_values:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - description: Starts k3s on all servers at once, then on agents.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
   listed: { Change nodes: 27 }
   options:
     cluster_skip_unreachable: { from: parts/options.yaml }

@@ -2,7 +2,7 @@
 - description: |
     Shows the status of the cluster, and its problems.
     They include differences from the inventory. Changes nothing.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
   listed: { Create and inspect: 13 }
   examples:
     - tsplay status

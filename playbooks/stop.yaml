@@ -2,7 +2,7 @@
 - description: |
     Stops k3s on agents, then on servers.
     tsplay start starts it again.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
   listed: { Change nodes: 26 }
   options:
     kill: { type: bool, description: also stop the pods }

@@ -2,7 +2,7 @@
 - description: |
     Changes the token of the servers.
     Servers restart one at a time, then agents in batches. Earlier snapshots need the old token: servers keep it in server/token-until-TIME.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
   configures: true
   listed: { Certificates and secrets: 41 }
   examples:

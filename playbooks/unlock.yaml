@@ -2,7 +2,7 @@
 - description: |
     Releases the locks that dead runs have left on hosts.
     `tsplay unlock HOST...` runs this playbook.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
   options:
     unlock_force: 'true: also release locks of runs that may still be connected'
 

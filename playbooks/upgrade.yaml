@@ -5,7 +5,7 @@
     Of the other settings in the inventory, it applies only those that the version needs.
     Servers come first, one at a time, then agents in batches (cluster_agents_at_once). Before the first change, everything is checked, and
     a snapshot is saved. After a failure or an interruption, the same command continues.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
   configures: true
   listed: { Change nodes: 20 }
   examples:

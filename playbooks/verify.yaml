@@ -3,7 +3,7 @@
     Tests pods, services, names and node ports on all nodes.
     On each node, it also tests logs, exec, volumes, memory limits and the cgroup drivers. It lists the nodes with a problem, and
     always deletes its pods.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
   listed: { Create and inspect: 15 }
   examples:
     - tsplay verify

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../.schemas/playbook.schema.json
 # kube_operation is the request of the command: see Operation in roles/kube_plan/interface.ts. A run loads only the phases that it needs.
 - part: The phases of apply, cluster, upgrade, addons, scale, replace and remove-node.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
   possible_values:
     kube_operation: <%= [kube_operation] %>
 

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Refuses a --limit that excludes a server of k3s, in playbooks that change all servers together.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
 
 - name: Check the limit
   hosts: "<%= vars.ansible_limit ? k3s_hosts : [] %>"

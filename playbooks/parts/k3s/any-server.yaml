@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Excludes the servers that do not respond from a command that needs only one server.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
 
 - name: Leave out the servers that do not answer
   hosts: <%= kubeSilentHosts(k3s_servers, hostvars) %>

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Copies a snapshot and the configuration to your machine.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
 
 - import_playbook: any-server.yaml
 

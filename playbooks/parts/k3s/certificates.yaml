@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Shows or replaces the certificates.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
 
 - name: Certificates
   hosts: <%= k3s_hosts %>

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Starts the nodes of a new cluster, without waiting for each.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
 
 # A new cluster starts in parallel once its first server is up; etcd admits one member at a time. Later plays wait for each node.
 # The starts of servers are staggered: of two simultaneous requests to join, etcd drops one, and k3s repeats it only after 20 s.

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Writes the kubeconfig of the administrator or of a user.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
 
 - import_playbook: any-server.yaml
 

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Starts the nodes, and restarts those whose configuration or binary has changed.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
 
 # plan-joins.yaml has planned the hosts that only join.
 - name: Plan the changes

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Checks and prepares the hosts, and copies the release. No running node is restarted.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
 
 - name: Find the hosts with k3s installed
   hosts: "<%= kube_operation.changes === 'version' ? k3s_hosts : [] %>"

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Removes the cluster from its hosts, after reset.yaml has asked for confirmation.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
 
 - name: Check that the hosts are safe to reset
   hosts: <%= k3s_hosts %>

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Restores the data, and starts the nodes.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
 
 - name: Query the servers
   hosts: <%= k3s_remaining_servers %>

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Runs one step of secrets-encryption.yaml, then restarts every server.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
 
 - name: Run the step on one server
   vars: { kube_phase: 'encryption-<%= k3s_encryption_pass %>' }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Lists the etcd snapshots and the SQLite copies.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
 
 - name: Snapshots
   hosts: <%= kubeListedHosts(k3s_servers, hostvars) %>

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Tests the nodes and the network from a reachable server.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
 
 - name: Test the cluster
   hosts: <%= k3s_server_hosts %>

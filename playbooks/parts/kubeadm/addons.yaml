@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Installs the pod network, and applies the labels, taints and addons of the inventory. After changes of nodes, it also checks them.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
 
 - name: Install the pod network, labels and addons
   hosts: <%= kubeadm_hosts %>

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Copies a snapshot and the configuration to your machine.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
 
 - name: Defragment the etcd hosts
   hosts: "<%= toBool(vars.defragment ?? hostvars[kubeadm_servers[0]]?.defragment ?? false) ? kubeadm_etcd_hosts : [] %>"

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Joins the hosts that the plan lists.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
 
 - name: Join servers, one at a time
   vars: { kube_phase: kubeadm-join-servers }

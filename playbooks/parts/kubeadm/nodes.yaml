@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Creates the cluster, changes its nodes in turn, and joins hosts.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
 
 - name: Set up the etcd hosts
   hosts: "<%= kube_operation.changes === 'all' ? kubeadm_etcd_users : [] %>"

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Checks the hosts, the release and the settings of a new cluster. It changes nothing.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
 
 - name: Check the new cluster
   hosts: <%= kubeadm_hosts %>

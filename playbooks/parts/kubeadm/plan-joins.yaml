@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Checks and plans the hosts that join.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
 
 - name: Plan the joins
   hosts: <%= kube_checked_nodes.filter(host => kubeadm_nodes.includes(host)) %>

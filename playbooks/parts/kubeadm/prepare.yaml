@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Plans the steps for kubeadm_mode, and prepares the hosts. No running node is changed.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
 
 - name: Check the etcd hosts and plan their steps
   hosts: "<%= kubeadm_mode === 'cluster' && vars.kubeadm_part_hosts === undefined ? kubeadm_etcd_users : [] %>"

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Creates a cluster on empty servers, because a static pod unpacks the snapshot. restore.yaml has selected them.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
 
 - import_playbook: prepare.yaml
   vars: &rebuilt { kubeadm_mode: cluster, kubeadm_part_hosts: "<%= groups.kube_rebuilt ?? [] %>" }

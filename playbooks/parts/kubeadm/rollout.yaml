@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Creates the cluster, or changes its nodes in turn. Kubelets come last, as they must not be newer than any API server.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
 
 - name: Plan the changes
   hosts: <%= vars.kubeadm_part_hosts ?? kubeadm_hosts %>

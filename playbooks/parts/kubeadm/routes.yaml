@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Updates the pod routes after nodes have joined or left.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
 
 - name: Update the pod network
   hosts: <%= kubeadm_routed_hosts.filter(host => kubeadm_nodes.includes(host)) %>

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Schedules the backups on the servers that the run may change.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
 
 - name: Schedule the backups
   hosts: <%= kubeadm_servers.filter(host => kube_operation.changes === 'all' || kube_joining.includes(host)) %>

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Lists the scheduled backups.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
 
 - name: Snapshots
   hosts: <%= kubeListedHosts(kubeadm_servers, hostvars) %>

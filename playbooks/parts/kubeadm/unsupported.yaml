@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Refuses a kubeadm cluster in the playbooks that only k3s has.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
 
 - name: Check the distribution
   hosts: <%= kubeadm_hosts %>

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Runs the refusals of a new cluster, before the old one is removed. It changes nothing.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
   pass: check
 
 - import_playbook: ../shared/kubespray.yaml

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Finds before the wipe what an installation would otherwise find only when it runs.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
 
 - name: Check that the hosts can be installed again
   hosts: <%= kube_returning_hosts %>

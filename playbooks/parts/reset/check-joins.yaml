@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Runs the refusals of all removals and joins, and asks for their passes. It changes nothing.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
   pass: check
 
 - import_playbook: ../shared/kubespray.yaml

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Removes the whole cluster, and creates a new one on request.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
 
 - import_playbook: ../shared/kubespray.yaml
 

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Creates the new cluster.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
   pass: create
   configures: true
 

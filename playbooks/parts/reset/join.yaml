@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Joins the hosts of one round again.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
   pass: join
 
 - import_playbook: ../converge.yaml

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Drains, removes and wipes the nodes and pools in `node`.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
 
 - import_playbook: ../converge.yaml
   vars:

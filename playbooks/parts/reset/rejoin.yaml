@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Resets nodes, and joins them again. Each removal and each join is a pass, which reads the cluster again.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
   configures: true
 
 - name: Begin with the check

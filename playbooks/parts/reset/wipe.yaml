@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Resets the hosts of one round.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
   pass: wipe
 
 - import_playbook: nodes.yaml

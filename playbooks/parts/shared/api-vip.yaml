@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Gives the servers the address api_vip, before any node needs it.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
 
 - name: Set up the virtual API address
   hosts: <%= kube_balancers %>

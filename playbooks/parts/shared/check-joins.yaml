@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Checks and plans the hosts that join. It changes nothing.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
 
 - name: Check the joining hosts
   hosts: <%= kube_checked_nodes %>

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Gives CoreDNS the replicas that the number of nodes needs.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
 
 - name: Scale the DNS
   hosts: "<%= kubeScalesDns(kube_servers, hostvars) ? kube_hosts : [] %>"

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Adds a warning to the plan if certificates expire soon.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
 
 - name: Check the certificates
   hosts: "<%= ansible_check_mode ? kube_hosts : [] %>"

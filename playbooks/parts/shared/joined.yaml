@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Labels and checks the nodes, and fails if a host has not joined or a node has not left.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
 
 # Includes existing nodes, because an interrupted run may have joined them without setting their labels.
 - name: Set the reserved node labels, and check the pod network

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Checks, plans and prepares the hosts that join, while the other nodes stay as they are.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
 
 # The plan has grouped the hosts. kube_common/vars/main/main.yaml derives kube_joining, kube_staying and the other lists from the groups.
 # This play only gathers facts. A host that does not answer fails here, and not in a later play that would stop the others too.

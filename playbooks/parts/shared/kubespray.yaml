@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Translates an inventory of kubespray, and reports a missing group of servers.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
   checks: [kubeInventoryFindings]
 
 - name: Read the kubespray inventory

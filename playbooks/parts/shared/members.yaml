@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Chooses the hosts that join and leave, groups them, and plans the removals that come before the joins.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
 
 - name: Choose the hosts that join and leave
   hosts: <%= kube_hosts %>

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Checks cluster_ca_dir before any host is contacted, and then the CAs of the servers.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
 
 - name: Check the custom CAs
   hosts: "<%= kube_has_own_cas ? kube_servers : [] %>"

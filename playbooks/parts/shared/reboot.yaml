@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Reboots the servers one at a time, then the agents in batches, then the separate etcd hosts one at a time.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
 
 - name: Plan the reboots
   hosts: &hosts "<%= [...kube_hosts, ...toBool(vars.with_etcd ?? false) ? kube_etcd_hosts : []] %>"

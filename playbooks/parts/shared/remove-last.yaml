@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Removes the nodes that work and must stay until the joins are over, unless a host has failed.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
 
 - name: Find the hosts of the nodes that leave
   hosts: "<%= kube_operation.removes === 'old' ? [] : kube_hosts %>"

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Removes the planned nodes, and uninstalls Kubernetes from their hosts. A node whose drain fails stays.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
 
 - name: Check the hosts to remove
   hosts: <%= kube_leaving %>

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Keeps the ingress restricted after a restore.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
 
 - name: Restrict the restored ingress
   hosts: <%= kubeRestrictedHosts(groups.all, hostvars) %>

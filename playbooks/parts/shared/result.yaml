@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Completes the plan, and shows what still differs from the inventory.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
 
 - name: Show the result
   hosts: "<%= kube_operation.removes === 'departed' ? kube_hosts : [] %>"

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Excludes the agents that did not respond to the survey from later plays, if the user allows it.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
 
 - name: Handle the agents that do not answer
   hosts: "<%= kubeSilentHosts(kube_agents, hostvars).length > 0 ? kube_hosts : [] %>"

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Reads the hosts and the API, and stops the run if a host belongs to another cluster.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
   checks: [kubeInventoryFindings]
 
 # kube_reads: all or servers            the hosts to read; default all

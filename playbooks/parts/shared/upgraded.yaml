@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Ends an upgrade.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
 
 - name: Uncordon nodes left cordoned by an interrupted upgrade
   hosts: <%= kube_hosts %>

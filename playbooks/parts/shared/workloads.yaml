@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Ends a repair with the workloads that are not back.
-  tsplay_version: 0.9.0
+  tsplay_version: 0.10.0-dev
 
 - name: Look for workloads that are not back
   hosts: "<%= ansible_check_mode ? [] : kubeRepairedCluster(kube_nodes, hostvars, vars.kube_restores === true) %>"

@@ -37,11 +37,19 @@ export const kubeServerBackups = defineModule({
   args: z.strictObject({
     host: text.describe('The name of the server in the inventory.'),
     cluster: z
-      .strictObject({ ca: text, related: z.array(text) })
+      .strictObject({
+        ca: text.describe('The digest of the CA.'),
+        related: z.array(text).describe('The digests of the rest of its chain, and of former CAs.'),
+      })
       .nullable()
       .describe('The CA of its cluster.'),
     places: z
-      .array(z.strictObject({ kind: z.enum(placeKinds), directory: text }))
+      .array(
+        z.strictObject({
+          kind: z.enum(placeKinds).describe('What writes backups there.'),
+          directory: text.describe('The directory on the server.'),
+        }),
+      )
       .describe('Where it may have backups.'),
     wiped: z.array(text).describe('The directories that the uninstall deletes.'),
     has_own_schedule: bool.describe('Whether the user has set up the snapshots of k3s.'),

@@ -1,4 +1,4 @@
-tsplay_version: 0.9.0
+tsplay_version: 0.10.0-dev
 # k3s_cluster and kubeadm_cluster define the variables that kube_common/vars/main/record.yaml reads.
 dependencies:
   - kube_common

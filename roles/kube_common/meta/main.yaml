@@ -1,2 +1,2 @@
-tsplay_version: 0.9.0
+tsplay_version: 0.10.0-dev
 checks: [kubeSafetyFindings]

@@ -1,3 +1,3 @@
-tsplay_version: 0.9.0
+tsplay_version: 0.10.0-dev
 dependencies:
   - kube_cluster

@@ -1,1 +1,1 @@
-tsplay_version: 0.9.0
+tsplay_version: 0.10.0-dev

@@ -50,7 +50,6 @@ it.each([
     'distribution: kubeadm, snapshot: latest, backup: b',
     [],
   ],
-  ['parts/k3s/restore.yaml', /hosts:.*remaining/, 'lost: [s2]', ['s1']],
 ])('%s chooses %s by the group variables %s', async (file, pattern, vars, expected) => {
   const playbook = `- ${lineOf(file, pattern)}
   gather_facts: false

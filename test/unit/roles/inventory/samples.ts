@@ -37,6 +37,7 @@ export const samples: Readonly<Record<string, Sample>> = {
   api_vip_router_id: { api_vip: '192.0.2.9', api_vip_link: { name: 'eth0' }, api_vip_peers: [] },
   cgroup_driver_drain: installed,
   cluster_agents_at_once: spec,
+  cluster_allow_unenforced_policies: { kube_policy_support: { enforced: false } },
   cluster_backup_command_timeout: { cluster_backup_command: 'true' },
   cluster_backup_credentials: { cluster_backup_command: 'true' },
   cluster_backup_interval: { values: ['1h', '6h'] },
