@@ -88,6 +88,7 @@ nft add rule inet own in ip saddr ${cluster.addressOf('agent-2')} tcp dport 6443
 }
 
 export async function growToThreeServers(cluster: LossyCluster): Promise<void> {
+  await cluster.reinstall(['server-2', 'server-3'])
   cluster.setGroups(['server-1', 'server-2', 'server-3'], cluster.agents)
   await cluster.tsplay(['apply', '--yes'])
   await cluster.expectData()
