@@ -1,4 +1,5 @@
 import { defineModule, z } from 'tsplay'
+import { text } from 'tsplay/kit'
 import type { StoredObject } from 'tsplay/roles/lib/k3s/s3/answers.js'
 import { bucketArgs } from 'tsplay/roles/lib/k3s/s3/args.js'
 import { bucketOf } from 'tsplay/roles/lib/k3s/s3/bucket.js'
@@ -17,9 +18,8 @@ export const k3sBucketList = defineModule({
   },
   args: z.strictObject({
     ...bucketArgs,
-    prefix: z.string().default('').describe('The start of the names to list.'),
-    except_cluster: z
-      .string()
+    prefix: text.default('').describe('The start of the names to list.'),
+    except_cluster: text
       .default('')
       .describe('Leave out the uploads of the cluster with this UID of kube-system.'),
   }),

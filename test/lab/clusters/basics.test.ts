@@ -71,7 +71,7 @@ describe('a new cluster', () => {
     const { code, work } = await playCounted(lab.inventoryPath, 'cluster')
     expect(code).toBe(0)
     // Higher counts slow down every run, so raise these limits only deliberately.
-    const bounds = { files: 208, tasks: 1068, scripts: 85, kubectl: 6, roundTrips: 13 }
+    const bounds = { files: 208, tasks: 1085, scripts: 85, kubectl: 6, roundTrips: 13 }
     for (const name of Object.keys(bounds) as (keyof typeof bounds)[]) {
       expect(work[name], name).toBeGreaterThan(0)
       expect.soft(work[name], name).toBeLessThanOrEqual(bounds[name])

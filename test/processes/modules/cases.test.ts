@@ -15,11 +15,21 @@ const shellFor = ({ shells = ['busybox', 'dash', 'bash'] }: Case) =>
   available.find(({ name }) => name === 'busybox' && shells.includes(name)) ??
   available.find(({ name }) => shells.includes(name))
 
+/** The optional programs, by the module or by the kind of archive in the name of a case. */
+const tools: Readonly<Record<string, string>> = {
+  get_url: 'curl',
+  uri: 'curl',
+  openssh_keypair: 'ssh-keygen',
+  openssl_dhparam: 'openssl',
+  'tar.xz': 'xz',
+  'tar.bz2': 'bzip2',
+  'tar.zst': 'zstd',
+}
+
 /** Returns the optional program that a case needs, unless it runs under busybox. */
 function toolOf(module: string, { name }: Case): string | undefined {
-  if (['get_url', 'uri'].includes(module)) return 'curl'
   if (module === 'unarchive' && /\bzip\b/.test(name)) return 'unzip'
-  return name.includes('MIME') ? 'file' : undefined
+  return name.includes('MIME') ? 'file' : (tools[module] ?? tools[/tar\.\w+/.exec(name)?.[0] ?? ''])
 }
 
 describe.concurrent('cases', () => {

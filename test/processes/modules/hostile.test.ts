@@ -11,7 +11,7 @@ import {
 import { findModule, modules } from '../../support/library.js'
 
 /** Arguments with file content, which may contain any byte. */
-const contentArguments = ['copy.content']
+const contentArguments = ['copy.content', 'kube_first_configs.configs']
 
 test.each(validArguments())('$module.name: the baseline arguments are valid', ({ module, args }) => {
   expect(invalidArgumentNames(module, args)).toBeUndefined()

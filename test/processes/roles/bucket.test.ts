@@ -18,7 +18,9 @@ const page = (name: string, rest = '') =>
   `<ListBucketResult><Contents><Key>f/${name}</Key><Size>4</Size></Contents>${rest}</ListBucketResult>`
 const error = (code: string) => `<Error><Code>${code}</Code><AWSAccessKeyId>PLANTED</AWSAccessKeyId></Error>`
 
-const server = createServer(await selfSigned(dir, 'IP:127.0.0.1'), ({ url }, response) => {
+needsTools('openssl')
+const tls = pathOf('openssl') ? await selfSigned(dir, 'IP:127.0.0.1') : undefined
+const server = createServer(tls ?? {}, ({ url }, response) => {
   const { pathname, searchParams } = new URL(url!, 'https://bucket')
   const second = searchParams.get('continuation-token') === 'a+/='
   if (pathname === '/b')
@@ -77,7 +79,7 @@ describe.each(shellNames)('under %s', (shell) => {
 
     it.each([
       ['a file of the CA', {}],
-      ['the CA in base64', { 'endpoint-ca': readFileSync(join(dir, 'ca.pem'), 'base64') }],
+      ['the CA in base64', { 'endpoint-ca': tls?.cert.toString('base64') }],
       ['no verification', { 'endpoint-ca': null, 'skip-ssl-verify': true }],
     ])('k3s_bucket_list reads all pages, with %s', async (_, more) => {
       expect(await run('k3s_bucket_list', more)).toMatchObject({

@@ -8,6 +8,7 @@ import { k3sHosts } from '../../lab/k3s/hosts.js'
 import type { Lab } from '../../lab/lab.js'
 import { waitFor } from '../../lab/run.js'
 import { type Group, placeHosts, readCluster } from './inventory.js'
+import { options } from './options.js'
 import { type Build, logRun, type Outcome, oneLine, runFailing, runTsplay, testedBuild } from './program.js'
 import { type Refusal, type Report, readReport } from './report.js'
 
@@ -57,6 +58,8 @@ export class Cluster {
       cluster_drain: { timeout: 120 },
       kubeadm_timeout: 180,
     })
+    // Earlier releases refuse this setting of the lab.
+    if (options.tsplay) this.set({ kubeadm_network_policy: undefined })
     this.setGroups(servers, agents)
   }
 

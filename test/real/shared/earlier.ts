@@ -28,6 +28,7 @@ async function byEarlier(cluster: Cluster, command: string): Promise<void> {
 
 export async function earlierCreate(cluster: Cluster): Promise<void> {
   setHosts(cluster, servers, ['agent-1', 'agent-2'])
+  cluster.set({ kubeadm_network_policy: undefined })
   await byEarlier(cluster, 'cluster.yaml')
   await createCanaries(cluster)
 }

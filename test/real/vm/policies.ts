@@ -38,7 +38,9 @@ const expectClients = (cluster: Cluster, expected: readonly string[]): Promise<v
     const reached: string[] = []
     for (const pod of ['friend', 'stranger'])
       reached.push(
-        await cluster.kubectl(`exec ${pod} -- sh -c '! nc -w 10 ${address} 80 -e true 2>/dev/null || hostname'`),
+        await cluster.kubectl(
+          `exec ${pod} -- sh -c '! nc -w 10 ${address} 80 -e true 2>/dev/null || hostname'`,
+        ),
       )
     assert.deepEqual(reached.filter(Boolean), expected)
   }, patience)
