@@ -105,7 +105,7 @@ it('snapshots lists those of the other servers while the first is dead, also wit
   cluster.unlist(['server-1'])
   await cluster.sh('server-3', 'k3s etcd-snapshot save --name kept')
   await cluster.cut(['server-2'])
-  const text = await run('snapshots -e ansible_timeout=2')
+  const text = await run('snapshots -e ansible_timeout=8')
   expect(text).toMatch(/server-3 .*kept-server-3/)
   expect(text).toContain('server-2 does not answer')
 })

@@ -27,7 +27,7 @@ k3s_addons_files: "<%= kube_distribution === 'k3s' ? kubeFileNames(hostvars[vars
 # The version of the API server when the objects are written.
 k3s_addons_release: "<%= k3s_addons_use_helm ? k3s_addons_staying_release ?? vars.k3s_release ?? null : null %>"
 k3s_addons_use_helm: <%= kubeHasHelmObjects([...k3s_addons_traefik, ...k3s_addons_charts, ...k3s_addons_manifests]) %>
-k3s_addons_staying_release: "<%= kubeChangesNodes(vars.kube_plan, vars.kube_membership) ? null : hostvars[k3s_addons_speaker].k3s_running %>"
+k3s_addons_staying_release: "<%= kubeChangesNodes(vars.kube_plan, vars.kube_membership) ? null : hostvars[k3s_addons_speaker].k3s_running ?? null %>"
 k3s_addons_controller: >-
   <%= kube_distribution === 'k3s' ? k3sHelmController(vars.k3s_helm_controller, vars.k3s_disabled, vars.k3s_server_settings, vars.k3s_release) : k3sHelmController() %>
 kube_policy_support: <%= k3sPolicySupport(hostvars[k3s_addons_speaker].k3s_network_policy, vars.k3s_server_settings) %>
