@@ -86,6 +86,7 @@ const serverFlags = {
   'token-auth-file': 'tokens',
   'authorization-mode': 'AlwaysAllow',
   'anonymous-auth': false,
+  'allow-privileged': true,
   'service-account-issuer': 'https://127.0.0.1',
   'service-account-key-file': 'key',
   'service-account-signing-key-file': 'key',

@@ -88,7 +88,9 @@ export function k3sSecrets(round: number, address: string): Record<string, unkno
     cluster_charts: [
       {
         name: 'db',
-        repo: `${login('repo')}/charts`,
+        repo: `https://${address}/charts`,
+        username: 'reader',
+        password: plant('repo'),
         values: {
           // A value that is not secret makes the diff show the others.
           round,

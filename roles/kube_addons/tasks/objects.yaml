@@ -84,7 +84,7 @@
         discard_data: <%= vars.discard_data ?? false %>
         discard_sources: <%= vars.discard_sources ?? [] %>
         rerun_jobs: <%= vars.rerun_jobs ?? [] %>
-        k3s_release: "<%= kube_distribution === 'k3s' ? k3s_addons_release : null %>"
+        k3s_release: "<%= kube_distribution === 'k3s' ? vars.k3s_addons_release : null %>"
         policy_support: "<%= cluster_allow_unenforced_policies ? null : kube_policy_support %>"
         creates_cluster: <%= kubeCreatesCluster(vars.kube_plan) %>
         changes_nodes: <%= kubeChangesNodes(vars.kube_plan, vars.kube_membership) %>

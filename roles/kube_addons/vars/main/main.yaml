@@ -25,7 +25,7 @@ k3s_addons_traefik: <%= k3sTraefikValues({ k3s_traefik_values }) %>
 k3s_addons_scope: "<%= kube_applies ? (vars.ansible_limit ? 'nothing' : 'all') : k3s_addons_requested || k3s_addons_prunes ? 'objects' : 'nothing' %>"
 k3s_addons_files: "<%= kube_distribution === 'k3s' ? kubeFileNames(hostvars[vars.k3s_manifest_host].extra_manifests) : [] %>"
 # The version of the API server when the objects are written.
-k3s_addons_release: "<%= k3s_addons_use_helm ? k3s_addons_staying_release ?? vars.k3s_release ?? null : null %>"
+k3s_addons_release: "<%= k3s_addons_use_helm ? vars.k3s_addons_staying_release ?? vars.k3s_release ?? null : null %>"
 k3s_addons_use_helm: <%= kubeHasHelmObjects([...k3s_addons_traefik, ...k3s_addons_charts, ...k3s_addons_manifests]) %>
 k3s_addons_staying_release: "<%= kubeChangesNodes(vars.kube_plan, vars.kube_membership) ? null : hostvars[k3s_addons_speaker].k3s_running ?? null %>"
 k3s_addons_controller: >-
