@@ -30,7 +30,7 @@ k3s_addons_use_helm: <%= kubeHasHelmObjects([...k3s_addons_traefik, ...k3s_addon
 k3s_addons_staying_release: "<%= kubeChangesNodes(vars.kube_plan, vars.kube_membership) ? null : hostvars[k3s_addons_speaker].k3s_running ?? null %>"
 k3s_addons_controller: >-
   <%= kube_distribution === 'k3s' ? k3sHelmController(vars.k3s_helm_controller, vars.k3s_disabled, vars.k3s_server_settings, vars.k3s_release) : k3sHelmController() %>
-kube_policy_support: <%= k3sPolicySupport(hostvars[k3s_addons_speaker].k3s_network_policy, vars.k3s_server_settings) %>
+kube_policy_support: "<%= kube_distribution === 'k3s' ? k3sPolicySupport(hostvars[k3s_addons_speaker].k3s_network_policy, vars.k3s_server_settings) : null %>"
 
 # The archive name follows the etcd releases.
 k3s_etcdctl_name: etcd-<%= k3s_etcdctl_version %>-linux-<%= facts.arch %>
