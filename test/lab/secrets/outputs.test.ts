@@ -95,7 +95,8 @@ it('shows no secret of a k3s cluster or its inventory in any output', async () =
   const plan = await tsplay('check', 0, second, 'cluster.yaml', '--check')
   expect(plan).toContain('disable: (not set) → servicelb')
   expect(plan).toContain('MYSQL_PWD: *** → ***')
-  expect(plan).toMatch(/valuesContent.*password: \*\*\*/)
+  expect(plan).toMatch(/"values\.round",\s+"before": "1",\s+"after": "2"/)
+  expect(plan).toMatch(/"values\.auth\.password"\s+\}/)
   const leak = 'PLANT0token-0123456789 PLANT1mysql PLANT1s3key PLANT1session PLANT1registry'
   await k3s.sh('agent-1', `{ seq -f %0200g 3000; echo refused ${leak}; } >/var/log/crio.log`)
   const files = `--extra-vars=status_file=${folder}/status.json bundle=${folder}/bundle.tar.gz`
