@@ -24,7 +24,7 @@
     - import_role: { name: k3s_restore, tasks_from: release.yaml }
       any_errors_fatal: true
 
-    - include_role: { name: k3s_power, tasks_from: stopped.yaml }
+    - include_role: { name: k3s_restore, tasks_from: stop-service.yaml }
       when: facts.k3s.role !== null
 
 - name: Stop the servers

@@ -2,7 +2,7 @@
 - part: Labels and checks the nodes, and fails if a host has not joined or a node has not left.
   tsplay_version: 0.10.0-dev
 
-# Includes existing nodes, because an interrupted run may have joined them without setting their labels.
+# Includes existing nodes, because an interrupted run may have joined them without setting their labels or their record.
 - name: Set the reserved node labels, and check the pod network
   hosts: <%= kube_future_nodes %>
   become: true
@@ -18,7 +18,7 @@
         kubectl: <%= kube_kubectl %>
         timeout: <%= 60 * cluster_timeout_factor %>
       delegate_to: <%= kube_membership.api_host %>
-      vars: { kube_is_unrecorded: <%= kube_joining.includes(inventory_hostname) && !kube_known_node?.record %> }
+      vars: { kube_is_unrecorded: "<%= !kube_known_node?.record && (kube_joining.includes(inventory_hostname) || (kube_known_node !== null && kubeIsOurs(vars.kube_installation, kube_distribution))) %>" }
       when:
         - kube_is_node && (kube_is_unrecorded || Object.keys(kubeApiLabels({ kube_wanted_labels })).length > 0)
         - kube_membership.stay.includes(inventory_hostname) || !ansible_check_mode
@@ -56,5 +56,8 @@
       vars: { kube_missing: "<%= kubeWithoutNode(kube_spec, kube_state, kube_joining, ansible_play_hosts) %>" }
       run_once: true
       when: "!ansible_check_mode && kube_api_host !== null && kube_missing.length > 0"
+
+    - include_role: { name: kube_plan, tasks_from: members/record }
+      when: [kube_operation.reset === 'join', kube_membership.record !== null, kube_no_host_failed]
 
     - import_role: { name: kube_remove, tasks_from: check-removed }

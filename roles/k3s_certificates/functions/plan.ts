@@ -9,8 +9,15 @@ const restart = { action: 'restart', stops: 'service' } as const
 
 export const k3sHealthyFirst = pure(healthyFirst)
 
+interface Marker {
+  readonly stat: { readonly size?: number }
+}
+
+/** Whether an interrupted run has finished with this host. Its marker is empty then, and has a word while the rotation runs. */
+export const k3sHasRotated = pure(({ stat }: Marker): boolean => stat.size === 0)
+
 interface RotationVars {
-  k3s_rotation_stat: { stat: { exists: boolean } }
+  k3s_rotation_stat: Marker
   k3s_certificate_files?: TaskResult
   facts: { time: { epoch: number } }
 }
@@ -28,7 +35,7 @@ export const k3sRotationPhase = pure(
     return {
       name: 'k3s-certificates',
       changes: hosts.map((host) =>
-        hostvars[host]!.k3s_rotation_stat.stat.exists
+        k3sHasRotated(hostvars[host]!.k3s_rotation_stat)
           ? { host, action: 'none' }
           : {
               ...restart,

@@ -1,5 +1,10 @@
 - include_role: { name: k3s_cluster, tasks_from: node-name }
 
+- name: Record that the rotation has begun
+  copy: { content: "begun\n", dest: <%= k3s_rotation_file %>, mode: '0600', force: false }
+  changed_when: false
+  diff: false
+
 - name: Rotate the certificates while k3s is stopped
   block:
     - name: Stop k3s

@@ -2,7 +2,7 @@
 
 - include_role: { name: k3s_cluster, tasks_from: node-name }
 
-- include_role: { name: k3s_power, tasks_from: stopped.yaml }
+- import_tasks: stop-service.yaml
   when: k3s_restore_needs_stop && !k3s_is_new_server
 
 # The restored Node may have another subnet.

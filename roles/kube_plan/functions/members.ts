@@ -5,8 +5,13 @@ import type { GroupName } from 'tsplay/roles/kube_common/interface.js'
 import type { Hosts, HostVars } from 'tsplay/roles/lib/cluster/types.js'
 import type { Membership } from 'tsplay/roles/lib/membership/members.js'
 import { spareConfigMap } from 'tsplay/roles/lib/membership/spares.js'
-import { type InstallationVars, readHosts } from 'tsplay/roles/lib/ownership/installations.js'
-import { type Distribution, findCluster } from 'tsplay/roles/lib/ownership/owner.js'
+import {
+  type InstallationResult,
+  type InstallationVars,
+  installationsOf,
+  readHosts,
+} from 'tsplay/roles/lib/ownership/installations.js'
+import { type Distribution, findCluster, foundOf } from 'tsplay/roles/lib/ownership/owner.js'
 import type { Assessment } from 'tsplay/roles/lib/state/assessment.js'
 import type { Operation } from '../interface.js'
 
@@ -65,6 +70,12 @@ export const kubeUntouchedHosts = pure(
       (host) => hostvars[host]!.kube_owner?.state === 'none' && !hostvars[host]!.kube_owner.removable,
     ),
 )
+
+/** Whether tsplay has written the installation of a host. */
+export const kubeIsOurs = pure((result: InstallationResult, distribution: Distribution): boolean => {
+  const installations = installationsOf(result)
+  return installations !== null && foundOf(installations, distribution).ours
+})
 
 export const kubeSpareConfigMap = pure(spareConfigMap)
 

@@ -37,6 +37,7 @@ export const kubeMembershipModule = defineControl({
   args: z.strictObject({
     removes: z.enum(removals).describe('Which nodes leave.'),
     reset: z.enum(resetStages).nullable().default(null).describe('With `named`: the part of a reset.'),
+    rejoins: bool.default(false).describe('With `reset`: the hosts join again.'),
     names: z.array(name).default([]).describe('With `named`: names of nodes or of hosts.'),
     old: z.array(text).default([]).describe('With `old`: names of hosts or groups.'),
     pool: name.nullable().default(null).describe('A group of agents. Default: the whole inventory.'),

@@ -3,6 +3,7 @@ import { defineControl, z } from 'tsplay'
 import { bool, int, text } from 'tsplay/kit'
 import { hostsArgument } from 'tsplay/roles/lib/cluster/cluster-args.js'
 import { alignColumns } from 'tsplay/roles/lib/cluster/table.js'
+import { halfways } from 'tsplay/roles/lib/cluster/types.js'
 import type { Assessment } from 'tsplay/roles/lib/state/assessment.js'
 import { plainLine, prose, verbatim } from 'tsplay/roles/lib/status/diagnosis/text.js'
 import { shellWord } from 'tsplay/roles/lib/status/diagnosis/types.js'
@@ -65,6 +66,10 @@ export const kubeStatusModule = defineControl({
     others: hostsArgument.default([]).describe('The hosts of the inventory that are not in this run.'),
     silent: z.array(text).optional().describe('The unreachable hosts that give no answer. Default: all.'),
     spare: z.array(text).default([]).describe('The agents that are no nodes, and do not join.'),
+    halfway: z
+      .record(z.string(), z.enum(halfways))
+      .default({})
+      .describe('The hosts that a run has left in the middle of a change.'),
     spare_pools: z
       .record(z.string(), text)
       .default({})
@@ -136,6 +141,7 @@ export const kubeStatusModule = defineControl({
     others,
     silent,
     spare,
+    halfway,
     spare_pools: sparePools,
     problems,
     warnings,
@@ -178,6 +184,8 @@ export const kubeStatusModule = defineControl({
       assessment,
       repair: {
         members: etcd ? members : [],
+        halfway,
+        spare,
         answered,
         backup,
         snapshot,

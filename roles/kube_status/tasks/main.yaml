@@ -72,6 +72,7 @@
     others: <%= kube_inventory_hosts.filter(host => !ansible_play_hosts.includes(host.name)) %>
     silent: <%= kubeSilentHosts(kube_nodes, hostvars) %>
     spare: <%= kube_spare %>
+    halfway: <%= kubeHalfwayHosts(kube_state) %>
     spare_pools: <%= kubeSparePools(kube_declared_sizes, groups, kube_spare.filter(host => kube_state.hosts[host])) %>
     problems:
       pool-size: <%= vars.kube_pools?.kept ?? [] %>

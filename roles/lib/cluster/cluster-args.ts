@@ -1,6 +1,7 @@
 import { z } from 'tsplay'
 import { bool, int, name, text } from 'tsplay/kit'
 import { type ClusterView, type InventoryHost, type ServerAnswer, viewCluster } from './cluster-view.js'
+import { halfways } from './types.js'
 
 const node = z.looseObject({
   name,
@@ -13,7 +14,12 @@ const node = z.looseObject({
   addresses: z.array(text),
   machine: text.nullish(),
 })
-const identity = z.strictObject({ node: text, machine: text.nullable(), joined: bool })
+const identity = z.strictObject({
+  node: text,
+  machine: text.nullable(),
+  joined: bool,
+  halfway: z.enum(halfways).optional(),
+})
 const agentless = z.looseObject({ name, address: text, learner: bool, healthy: bool })
 
 export const answersArgument = z

@@ -1,4 +1,5 @@
 import { type Login, readRecord } from './node-record.js'
+import type { Halfway } from './types.js'
 
 /** The node that a host says it is. */
 export interface HostIdentity {
@@ -7,6 +8,7 @@ export interface HostIdentity {
   readonly machine: string | null
   /** Whether the host has the CA of this cluster. */
   readonly joined: boolean
+  readonly halfway?: Halfway | undefined
 }
 
 /** An inventory host that is a node or will become one. */

@@ -33,7 +33,13 @@ export interface Installed {
 }
 
 /** An operation that has left its mark on a host, and that `apply` does not finish. */
-export type UnfinishedOperation = 'token' | 'service-key' | 'ca' | 'certificates' | 'encryption'
+export type UnfinishedOperation =
+  'token' | 'service-key' | 'ca' | 'certificates' | 'encryption' | 'encryption-key'
+
+export const halfways = ['start', 'upgrade', 'removal', 'restore'] as const
+
+/** The change in whose middle a run has left the service of a host. `apply` finishes a start or an upgrade, and undoes the others. */
+export type Halfway = (typeof halfways)[number]
 
 /** The token file of a server that has lost its content. */
 export interface EmptyToken {

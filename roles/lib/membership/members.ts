@@ -12,7 +12,14 @@ import { beyondSize, type Losses, sizesProblem, spareWithoutApi } from './pool-s
 import { chooseSuccessors, dividePool, planJoins, successorsProblem } from './replacement.js'
 import { hostsToReset, resetRounds } from './reset.js'
 import { identityProblem, orderRemovals, planScale, type ScalePlan } from './scale.js'
-import { heldBackWarnings, nextSpares, type Presence, recordedSpares, type SpareRecord } from './spares.js'
+import {
+  heldBackWarnings,
+  inJoinOrder,
+  nextSpares,
+  type Presence,
+  recordedSpares,
+  type SpareRecord,
+} from './spares.js'
 
 /**
  * Which nodes a command removes: those that are `named`, the `old` ones of a pool, the `surplus` of a pool, or those that
@@ -27,6 +34,8 @@ export const resetStages = ['check', 'wipe', 'join'] as const
 export interface MembershipRequest extends PoolRequest {
   readonly removes: (typeof removals)[number]
   readonly reset?: (typeof resetStages)[number] | null
+  /** Whether the hosts of a reset join again. */
+  readonly rejoins?: boolean
   readonly names: readonly string[]
   readonly old: readonly string[]
   /** Whether nodes that are not in the inventory leave. */
@@ -112,19 +121,30 @@ export function requestProblem(request: MembershipRequest): Refused | undefined 
 export function chooseMembers(request: MembershipRequest, found: Found): Choice | Refused {
   const { removes, sizes } = request
   const { nodes, hosts, answering, spares, untouched } = found
-  const groups = doubtfulFirst(request.groups, nodes, hosts)
-  const losses = lossCounter(found.volumes, nodes)
   const members = nodes.flatMap(({ host }) => host ?? [])
+  const groups = doubtfulFirst(inJoinOrder(request, spares, members), nodes, hosts)
+  const losses = lossCounter(found.volumes, nodes)
   const unwanted =
     answering.length > 0
       ? beyondSize(sizes, groups, members, losses)
       : spareWithoutApi(sizes, groups, found.installed)
-  const installed = [...members, ...hosts.flatMap(({ name, identity }) => (identity?.joined ? name : []))]
+  const installed = [
+    ...members,
+    ...hosts.flatMap(({ name, identity }) =>
+      identity?.joined && identity.halfway !== 'removal' ? name : [],
+    ),
+  ]
   const recorded = recordedSpares(spares, request, { installed, untouched })
   const spare = [...unwanted.filter((host) => !members.includes(host)), ...recorded]
   if (removes === 'none') return withoutRemovals(unwanted, members, spare, heldBackWarnings(spares, recorded))
   if (removes === 'departed') return withoutDeparted(request, found, unwanted)
-  if (removes === 'named') return withRecord(named(request, found, spare), spares, recorded)
+  // Until the hosts are back, the record tells them from the spares of a pool with a declared size.
+  if (removes === 'named')
+    return withRecord(
+      named(request, found, spare),
+      spares,
+      request.rejoins && request.reset === 'wipe' ? spare : recorded,
+    )
   if (answering.length === 0) return { problem: silentServers(request.servers, found.errors) }
   if (removes === 'old') return withRecord(replaced(request, found), spares, recorded)
   return scaled({ ...request, groups }, found, { unwanted, spares: recorded, losses })
@@ -221,6 +241,9 @@ function resized(
       (host) => !spares.includes(host),
     ),
     unread: found.hosts.filter(({ identity }) => identity === null).map(({ name }) => name),
+    halfway: found.hosts.flatMap(({ name, identity }) =>
+      identity?.halfway === 'start' || identity?.halfway === 'removal' ? name : [],
+    ),
     ...{ unwanted, losses, limit: limit ?? undefined, replicas: replicas ?? undefined },
   })
   return withJoins(

@@ -16,6 +16,8 @@ export interface ScaleRequest {
   readonly losses?: Losses
   /** The hosts that could not be read. */
   readonly unread?: readonly string[]
+  /** The hosts that a run has left in the middle of a change. */
+  readonly halfway?: readonly string[]
 }
 
 /** Hosts, grouped by their scaling action. */
@@ -41,6 +43,7 @@ export function planScale({
   limit = candidates,
   losses = () => 0,
   unread = [],
+  halfway = [],
 }: ScaleRequest): ScalePlan {
   const nodeOf = new Map(nodes.flatMap((node) => (node.host === null ? [] : [[node.host, node] as const])))
   const members = candidates.filter((host) => nodeOf.has(host))
@@ -49,9 +52,8 @@ export function planScale({
   const surplus = surplusHosts(eligible, replicas, members, losses, unwanted)
   const wanted = new Set(eligible.filter((host) => !surplus.includes(host)))
   // A member that is not Ready joins again: the run that added it may have been interrupted.
-  const missing = candidates.filter(
-    (host) => limit.includes(host) && wanted.has(host) && !nodeOf.get(host)?.ready,
-  )
+  const isComplete = (host: string) => nodeOf.get(host)?.ready && !halfway.includes(host)
+  const missing = candidates.filter((host) => limit.includes(host) && wanted.has(host) && !isComplete(host))
   const down = missing.filter((host) => nodeOf.has(host) && unread.includes(host))
   const join = missing.filter((host) => !down.includes(host))
   const leave = members.filter((host) => limit.includes(host) && !wanted.has(host)).reverse()

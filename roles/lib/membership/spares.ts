@@ -50,7 +50,7 @@ export interface SpareRequest extends Pick<PoolRequest, 'groups' | 'agents'> {
 
 /** What the hosts have of the cluster. */
 export interface Presence {
-  /** The hosts that are nodes, or have the cluster's installation. */
+  /** The hosts that are nodes, or have an installation of the cluster that no removal has disabled. */
   readonly installed: Hosts
   /** The empty hosts that were read, and on which no run has begun a join. */
   readonly untouched: Hosts
@@ -68,6 +68,26 @@ export function recordedSpares(
   const overridden = new Set([...installed, ...sizes.flatMap(([pool]) => groups[pool]!)])
   const listed = new Set('hosts' in record ? record.hosts : untouched)
   return agents.filter((host) => listed.has(host) && !overridden.has(host))
+}
+
+/**
+ * Orders the groups for pools that are below their size. The named hosts of a reset come first, and the recorded spares
+ * last. Nodes keep their order, which decides who leaves.
+ */
+export function inJoinOrder(
+  { groups, names, sizes }: Pick<SpareRequest, 'groups' | 'sizes'> & { readonly names: Hosts },
+  record: SpareRecord,
+  nodes: Hosts,
+): SpareRequest['groups'] {
+  const [members, spares] = [new Set(nodes), new Set('hosts' in record ? record.hosts : [])]
+  const rank = (host: string): number =>
+    members.has(host)
+      ? 0
+      : names.includes(host) || names.includes(`host/${host}`)
+        ? -1
+        : Number(spares.has(host))
+  const sorted = sizes.map(([pool]) => [pool, groups[pool]!.toSorted((a, b) => rank(a) - rank(b))])
+  return { ...groups, ...Object.fromEntries(sorted) }
 }
 
 /** Says which hosts do not join, because they may be spares. */

@@ -1,7 +1,8 @@
 import { readHostFiles } from '../cluster/host-files.js'
 import { formerCasFile, type Identity, readIdentity } from '../cluster/identity.js'
 import { nodeNameIn } from '../cluster/node-name.js'
-import type { Hosts, HostVars, Text } from '../cluster/types.js'
+import type { Halfway, Hosts, HostVars, Text } from '../cluster/types.js'
+import { kubeadmHalfway, lacksEnabled } from './halfway.js'
 import type { Installation } from './k3s/read.js'
 
 /** The properties of an installation that determine its owner. */
@@ -17,6 +18,7 @@ export interface Found {
   readonly ours: boolean
   /** The reason why its cluster cannot be identified, or null. */
   readonly problem: Text
+  readonly halfway?: Halfway | undefined
 }
 
 /** The result of the module kube_installation. */
@@ -62,6 +64,8 @@ for part in kubelet.conf manifests/kube-apiserver.yaml tsplay tsplay/state; do
   [ ! -e "${dir}/$part" ] || echo "exists $part"
 done
 if grep -qs 'encryption-provider-config=${dir}/pki/encryption.yaml' ${dir}/manifests/kube-apiserver.yaml; then echo 'exists encryption'; fi
+[ ! -r ${dir}/tsplay/state ] || sed -n '/^begun /p; /^joined /p' ${dir}/tsplay/state
+${lacksEnabled('kubelet')}
 [ ! -r ${dir}/kubelet.conf ] || sed -n 's/^ *server: */server /p' ${dir}/kubelet.conf
 if [ -r ${kubeletCertificate} ]; then
   echo 'file ${kubeletCertificate}'
@@ -74,7 +78,8 @@ for other in rke2:rke2-server rke2:rke2-agent k0s:k0scontroller k0s:k0sworker Mi
 done`
 
 export function readOthers(lines: readonly string[]): Omit<Installations, 'k3s'> {
-  const { files, values } = readHostFiles(lines)
+  const host = readHostFiles(lines)
+  const { files, values } = host
   const has = (part: string) => values('exists').includes(part)
   const cluster = readIdentity(files.get(`${dir}/pki/ca.crt`), files.get(`${dir}/tsplay/${formerCasFile}`))
   const isNode = has('kubelet.conf') || has('manifests/kube-apiserver.yaml')
@@ -84,6 +89,7 @@ export function readOthers(lines: readonly string[]): Omit<Installations, 'k3s'>
       present: isNode || has('tsplay/state'),
       control_plane: has('manifests/kube-apiserver.yaml'),
       ...(has('encryption') && { encrypts: true }),
+      ...kubeadmHalfway(host),
       cluster,
       node: nodeNameIn(files.get(kubeletCertificate)),
       server: values('server')[0] ?? null,
@@ -107,6 +113,7 @@ export function foundOfK3s({
   problem,
   datastore,
   data_dir,
+  halfway,
 }: Installation): Found {
   const lacksCa = cluster === null && datastore !== null && datastore !== 'external' && !managed && !prepared
   return {
@@ -114,6 +121,7 @@ export function foundOfK3s({
     cluster,
     node: node ?? settings['node-name']?.toString().toLowerCase() ?? null,
     server,
+    halfway,
     ours: managed || (prepared && role === null),
     // Invalid files are not a problem on a managed node: the next cluster.yaml rewrites them.
     problem: (managed ? null : problem) ?? (lacksCa ? `${data_dir} has a datastore, but no CA` : null),

@@ -127,6 +127,7 @@ export function ownerOf(name: string, host: Installations | null, targetCluster:
 export function identityOf(host: Installations | null, targetCluster: Cluster): HostIdentity | null {
   const { state } = ownerOf('', host, targetCluster)
   if (host === null || state === 'unreadable') return null
-  const node = foundOf(host, targetCluster.distribution).node ?? host.hostname
-  return { node, machine: host.machine_id, joined: state === 'this' }
+  const { node, halfway } = foundOf(host, targetCluster.distribution)
+  const identity = { node: node ?? host.hostname, machine: host.machine_id, joined: state === 'this' }
+  return halfway && state !== 'other' ? { ...identity, halfway } : identity
 }

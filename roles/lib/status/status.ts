@@ -57,7 +57,18 @@ export interface StatusRequest extends NodeContext, HostContext {
   /** Members of etcd that are not nodes. */
   readonly agentless?: readonly { readonly learner: boolean; readonly healthy: boolean }[]
   readonly repair?:
-    | Pick<Case, 'members' | 'answered' | 'backup' | 'snapshot' | 'endpoint' | 'tsplay' | 'timeout'>
+    | Pick<
+        Case,
+        | 'members'
+        | 'halfway'
+        | 'spare'
+        | 'answered'
+        | 'backup'
+        | 'snapshot'
+        | 'endpoint'
+        | 'tsplay'
+        | 'timeout'
+      >
     | undefined
 }
 

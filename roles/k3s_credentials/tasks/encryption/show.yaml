@@ -25,3 +25,9 @@
       - { text: "If it changed the key, finish that", command: secrets-encryption, options: { rotate: true } }
     quiet: true
   when: inventory_hostname === k3s_encryption_primary
+
+# Another server may have run the commands of an interrupted run.
+- name: Record that the change of the key has ended
+  file: { path: <%= k3s_encryption_file %>-key, state: absent }
+  changed_when: false
+  when: enable || rotate

@@ -3,6 +3,11 @@
   copy: { content: '', dest: <%= k3s_encryption_file %>, mode: '0600' }
   when: enable
 
+- name: Record that the key is being changed
+  copy: { content: '', dest: <%= k3s_encryption_file %>-key, mode: '0600' }
+  changed_when: false
+  when: "!enable"
+
 - import_tasks: status.yaml
 
 # A client timeout is not a failure, because k3s continues the operation in the background.

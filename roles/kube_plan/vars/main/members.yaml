@@ -2,6 +2,7 @@
 kube_membership_request:
   removes: <%= vars.kube_operation.removes %>
   reset: <%= vars.kube_operation.reset ?? null %>
+  rejoins: <%= toBool(vars.cluster_reset_rejoin ?? false) %>
   names: <%= vars.kube_requested_names ?? [] %>
   old: <%= cluster_scale_old %>
   pool: <%= cluster_scale_pool %>

@@ -3,7 +3,8 @@ import { fromYaml } from 'tsplay/kit'
 import { type HostFiles, readHostFiles } from '../../cluster/host-files.js'
 import { formerCasFile, type Identity, readIdentity } from '../../cluster/identity.js'
 import { nodeNameIn } from '../../cluster/node-name.js'
-import type { Installed, Settings, Text } from '../../cluster/types.js'
+import type { Halfway, Installed, Settings, Text } from '../../cluster/types.js'
+import { k3sHalfway } from '../halfway.js'
 import { flagsOf } from './flags.js'
 import { configDir, defaultConfigFile, defaultDataDir, registrationFile } from './script.js'
 import { maskEnvironment, maskOf, maskSecrets } from './secrets.js'
@@ -23,6 +24,7 @@ export interface Installation extends Installed, Effective {
   readonly managed: boolean
   /** Whether tsplay has prepared the host, or has begun to reset it. */
   readonly prepared: boolean
+  readonly halfway?: Halfway
   /** The reason why the settings may be incomplete, or null. */
   readonly problem: Text
   /** Set if the host has the scripts of scheduled backups. */
@@ -170,6 +172,8 @@ export function installationOf(host: HostFiles): Installation {
   ]
   const text = (name: string): Text => listOf(settings[name]).join(',') || null
   const registries = readConfigs([`${configDir}/registries.yaml`], host)[0]?.settings
+  const managed =
+    (service?.ours ?? true) && files.get(defaultConfigFile)?.startsWith('# Written by tsplay') === true
   return {
     installed: /v\d+\.\d+\.\d+\S*/.exec(values('version')[0] ?? '')?.[0] ?? null,
     role: service?.role ?? null,
@@ -179,8 +183,8 @@ export function installationOf(host: HostFiles): Installation {
     server: text('server'),
     node_ip: text('node-ip'),
     flannel_iface: text('flannel-iface'),
-    managed:
-      (service?.ours ?? true) && files.get(defaultConfigFile)?.startsWith('# Written by tsplay') === true,
+    managed,
+    ...k3sHalfway(host, managed),
     prepared: values('exists').some((path) => /\/\.tsplay-(host|reset)$/.test(path)),
     ...(values('exists').includes(`${configDir}/.tsplay-restore`) && { restoring: true }),
     ...(unfinished.length > 0 && { unfinished }),

@@ -8,6 +8,7 @@ const marks = {
     '.tsplay-ca-pending': 'ca',
     '.tsplay-rotated': 'certificates',
     '.tsplay-encryption': 'encryption',
+    '.tsplay-encryption-key': 'encryption-key',
   },
 } as const satisfies Record<string, Record<string, UnfinishedOperation>>
 

@@ -8,7 +8,7 @@ import { blockedPorts, deadServers, podAddresses, podNetwork } from './network.j
 import { lostServers, quorum, unfinishedRestore } from './recovery.js'
 import { emptyTokens, stalledCaches } from './server.js'
 import { type Case, causes, type Diagnosis, namesOf } from './types.js'
-import { unfinishedOperations } from './unfinished.js'
+import { unfinishedChanges, unfinishedOperations } from './unfinished.js'
 
 /** The causes that stop a node, or make it crash. */
 const hostCauses: readonly Diagnosis['cause'][] = [
@@ -20,8 +20,34 @@ const hostCauses: readonly Diagnosis['cause'][] = [
   'datastore',
 ]
 
+/** The causes that any interrupted run can leave behind. */
+const traces: readonly Diagnosis['cause'][] = [
+  'starting',
+  'stopped',
+  'api',
+  'unregistered',
+  'new',
+  'expelled',
+  'cordoned',
+]
+
 /** Finds the causes of a cluster's problems, in the order in which to repair them. It leaves out their consequences. */
 export function diagnose(state: Case): Diagnosis[] {
+  const found = faultsOf(state)
+  const faulty = found.flatMap(({ cause, hosts }) =>
+    traces.includes(cause) || cause === 'release' ? [] : hosts,
+  )
+  const isRestoring = found.some(({ cause }) => cause === 'restore')
+  const unfinished = isRestoring ? [] : [...unfinishedOperations(state), ...unfinishedChanges(state, faulty)]
+  const explained = new Set(unfinished.flatMap(({ hosts }) => hosts))
+  const isTrace = ({ cause, hosts }: Diagnosis) =>
+    traces.includes(cause) && hosts.every((host) => explained.has(host))
+  return [...found.filter((each) => !isTrace(each)), ...unfinished].sort(
+    (a, b) => causes.indexOf(a.cause) - causes.indexOf(b.cause),
+  )
+}
+
+function faultsOf(state: Case): Diagnosis[] {
   const moved = addresses(state)
   const startingHosts = namesOf(state.hosts.filter((patient) => isStarting(state, patient)))
   const placed = conditions(
@@ -75,7 +101,7 @@ export function diagnose(state: Case): Diagnosis[] {
     ...faults,
     ...(explainsOutage ? [] : silentApi(state)),
     ...unreachableHosts(state),
-    ...(restore.length > 0 ? [] : [...unfinishedOperations(state), ...unlistedNodes(state), ...misplaced]),
+    ...(restore.length > 0 ? [] : [...unlistedNodes(state), ...misplaced]),
     ...stalledCaches(state),
     ...skippedNodes(state),
     ...(moved.length > 0 ? [] : deadServers(state)),
@@ -83,5 +109,5 @@ export function diagnose(state: Case): Diagnosis[] {
     ...podNetwork(state),
     ...cordons(state),
     ...releases(state),
-  ].sort((a, b) => causes.indexOf(a.cause) - causes.indexOf(b.cause))
+  ]
 }

@@ -90,12 +90,14 @@ export function releases(state: Case): Diagnosis[] {
   if (differing.length === 0) return []
   const newest = oldestFirst(known.map(({ installed }) => installed!)).at(-1)!
   const isAhead = differing.some(({ installed, wanted }) => isOlder(wanted!, installed!))
-  const needsUpgrade = !isAhead || known.some(({ installed }) => installed !== newest)
+  const isMixed = known.some(({ installed }) => installed !== newest)
+  const needsUpgrade = !isAhead || isMixed
+  const difference = `the version of ${hostList(namesOf(differing))} is ${isAhead ? 'newer' : 'older'} than that of the inventory`
   return [
     {
       cause: 'release',
       hosts: namesOf(differing),
-      summary: `the version of ${hostList(namesOf(differing))} is ${isAhead ? 'newer' : 'older'} than that of the inventory`,
+      summary: isMixed ? `the upgrade is unfinished: ${difference}` : difference,
       evidence: [
         ...hostsByText(differing, ({ installed, wanted }) => `has ${installed}, the inventory ${wanted}`),
       ].map(([text, hosts]) => `${hostList(hosts)} ${text}`),

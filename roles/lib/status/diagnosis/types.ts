@@ -1,6 +1,6 @@
 import { joinWords, optionText } from 'tsplay/kit'
 import type { Distribution } from '../../cluster/datastore/etcd-gateway.js'
-import type { UnfinishedOperation } from '../../cluster/types.js'
+import type { Halfway, UnfinishedOperation } from '../../cluster/types.js'
 import type { TableState } from '../../host/firewall/restrictions.js'
 import type { Assessment } from '../../state/assessment.js'
 import type { StrayPod } from '../network/stray-pods.js'
@@ -122,6 +122,9 @@ export interface Patient {
 export interface Case {
   readonly distribution: Distribution
   readonly hosts: readonly Patient[]
+  /** The hosts that a run has left in the middle of a change. They may be spares, or have no service. */
+  readonly halfway?: Readonly<Record<string, Halfway>> | undefined
+  readonly spare?: readonly string[] | undefined
   readonly unreachable: readonly string[]
   /** The servers that are members of etcd, also those that --limit excludes. */
   readonly members: readonly string[]
