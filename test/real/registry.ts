@@ -83,6 +83,10 @@ export const registry = {
   'k3s-lists': k3s(
     '`firewall_api_from` without a firewall: scale, rejoin, more servers, a dead agent, a restore; a failed first start, a deleted Node, former external addresses',
   ),
+  'k3s-interruptions': k3s(
+    'three servers: killed and interrupted runs of scale, rejoin, token, certificates, secrets-encryption and restore',
+    'a creation and an upgrade, except with the stand-in',
+  ),
   'k3s-random': k3s('seeded operations and faults on three servers, compared with a model'),
   'k3s-backups': k3s(
     'a SQLite database of 300 MB under constant writes, with `sqlite3` and with Python; scheduled and copied backups; a full disk; the schedule after a move to etcd',
@@ -182,6 +186,10 @@ export const registry = {
   'kubeadm-lists': kubeadm(
     '`firewall_api_from` without a firewall: scale and rejoin of an agent',
     'new servers',
+  ),
+  'kubeadm-interruptions': kubeadm(
+    'killed and interrupted runs of scale, rejoin, certificates and restore',
+    'several servers',
   ),
   'kubeadm-random': kubeadm('seeded operations and faults, compared with a model', 'three servers'),
   'kubeadm-schedule': kubeadm('scheduled backups: the timer, the retention, restores', 'several servers'),

@@ -36,6 +36,9 @@ it('needs the token in the inventory to enable uploads', async () => {
   await cluster.refuses('token-copy', 'cluster', JSON.stringify(uploads))
 })
 
+it('needs a copy of a new token while the servers upload', () =>
+  cluster.refuses('token-copy', 'token', JSON.stringify({ k3s_uploads: true })))
+
 it('leaves the token of the servers on agents that have it, until it is changed', async () => {
   await shareToken(cluster)
   await cluster.tsplay(['apply', '--yes'])

@@ -5,6 +5,7 @@ import { installRustTools } from '../defaults/rust-tools.js'
 import { options } from '../driver/options.js'
 import { testedBuild } from '../driver/program.js'
 import type { Scenario } from '../driver/scenario.js'
+import { k3sInterruptions } from '../interruptions/scenario.js'
 import { k3sLosses } from '../losses/scenario.js'
 import { k3sLists } from '../network/lists-scenario.js'
 import { secretsSteps } from '../objects/packaged.js'
@@ -85,6 +86,7 @@ export const k3sScenarios = {
   'k3s-tutorial': tutorialScenario(testedBuild.program),
   'k3s-losses': k3sLosses,
   'k3s-lists': k3sLists,
+  'k3s-interruptions': k3sInterruptions,
   'k3s-offsite-etcd': offsiteScenario('etcd'),
   'k3s-offsite-sqlite': offsiteScenario('sqlite'),
   'k3s-secrets': {

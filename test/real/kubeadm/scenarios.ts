@@ -2,6 +2,7 @@ import { expect } from 'vitest'
 import { Cluster } from '../driver/cluster.js'
 import { options } from '../driver/options.js'
 import type { Scenario } from '../driver/scenario.js'
+import { kubeadmInterruptions } from '../interruptions/scenario.js'
 import { kubeadmLosses } from '../losses/scenario.js'
 import { kubeadmLists } from '../network/lists-scenario.js'
 import { packets } from '../network/packets.js'
@@ -184,5 +185,6 @@ export const kubeadmScenarios = {
   'kubeadm-objects': objectsScenario(false),
   'kubeadm-losses': kubeadmLosses,
   'kubeadm-lists': kubeadmLists,
+  'kubeadm-interruptions': kubeadmInterruptions,
   'kubeadm-offsite': offsiteScenario('kubeadm'),
 }

@@ -75,13 +75,8 @@ export class LossyCluster extends Cluster {
     this.setGroups(this.servers.map(swapped), this.agents.map(swapped))
   }
 
-  /** Creates the cluster, with a Secret and a file in a volume. */
-  async create(
-    servers: readonly string[],
-    agents: readonly string[],
-    vars: Record<string, unknown> = {},
-    build = this.build,
-  ): Promise<void> {
+  /** Writes the inventory of a new cluster. */
+  describe(servers: readonly string[], agents: readonly string[]): void {
     this.configure(servers, agents)
     if (!isKubeadm(this))
       this.set({
@@ -90,6 +85,16 @@ export class LossyCluster extends Cluster {
         firewall_api_from: this.isReal ? [`${stateOf(this.lab.dir).subnet}.1`] : [],
         k3s_disable: ['traefik', 'servicelb', 'metrics-server', 'local-storage'],
       })
+  }
+
+  /** Creates the cluster, with a Secret and a file in a volume. */
+  async create(
+    servers: readonly string[],
+    agents: readonly string[],
+    vars: Record<string, unknown> = {},
+    build = this.build,
+  ): Promise<void> {
+    this.describe(servers, agents)
     this.set(vars)
     await this.reinstall(this.hosts)
     await this.tsplay(['apply', '--yes'], { build })

@@ -1,10 +1,18 @@
 import { it } from 'vitest'
 import { log, noTimeout, withCluster } from '../../lab/clusters/random.js'
+import { drawSettings } from '../../lab/clusters/settings.js'
 import { randomOperations, settingsOf } from '../../real/shared/random/random.js'
 
 it(
   'random operations on three servers',
-  () => withCluster('ha', (subject) => randomOperations(subject, settingsOf({ log }))),
+  async () => {
+    const settings = settingsOf({ log })
+    await withCluster(
+      'ha',
+      (subject) => randomOperations(subject, settings),
+      await drawSettings(settings.seed),
+    )
+  },
   noTimeout,
 )
 

@@ -27,7 +27,8 @@ interface Kind {
 }
 
 function edit(model: Model, world: World, change: Wanted): void {
-  writeInventory(world, Object.assign(model.wanted, change))
+  Object.assign(model.wanted, change)
+  writeInventory(world, model)
 }
 
 const setting = (name: 'label' | 'maxPods' | 'manifest', ...values: string[]): Kind => ({
@@ -46,6 +47,8 @@ const fault = (kind: Kind): Kind => ({
     model.isHolderCut = isFirst && model.down.includes(holder)
   },
 })
+
+const reinstall = (world: World, host: string) => world.reinstall?.(host) ?? world.cluster.lab.fresh(host)
 
 const mayRun = (model: Model, name: string) => operations[name]!.isAllowed?.(model) ?? true
 
@@ -167,9 +170,9 @@ export const kinds: Readonly<Record<string, Kind>> = {
       return swap(model, world, a!, b!)
     },
   }),
-  reinstall: loss((_, { cluster }, host) => cluster.lab.fresh(host)),
+  reinstall: loss((_, world, host) => reinstall(world, host)),
   replace: loss(async (model, world, host) => {
-    await world.cluster.lab.fresh(host)
+    await reinstall(world, host)
     await swap(model, world, host, spare)
   }, true),
   'remove-and-return': loss(async (model, world, host) => {

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { combine } from '../../../../runner/expression/helpers/data.js'
 import { isKubeadm } from '../../driver/cluster.js'
-import { holder, spare, type Wanted, type World } from './model.js'
+import { holder, type Model, spare, type Wanted, type World } from './model.js'
 
 function k3sSettings({ vars }: World, { maxPods, mistake }: Wanted) {
   const flags = (former: unknown, isBad: boolean) =>
@@ -36,8 +36,14 @@ function mixUp({ cluster }: World, ...names: string[]): void {
   )
 }
 
+/** Sets the size of the pool, if the inventory declares one. */
+export function declareSize({ cluster, vars }: World, size: number): void {
+  const [pool] = Object.keys(vars.cluster_pool_sizes ?? {})
+  if (pool) cluster.set({ cluster_pool_sizes: { [pool]: size } })
+}
+
 /** Writes all that the model wants, except for the release. */
-export function writeInventory(world: World, wanted: Wanted): void {
+export function writeInventory(world: World, { wanted, isScaledDown }: Model): void {
   const { cluster, servers } = world
   const { label, manifest, mistake } = wanted
   const configMap = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'shop' }, data: { manifest } }
@@ -48,5 +54,6 @@ export function writeInventory(world: World, wanted: Wanted): void {
     cluster_node_taints: mistake === 'typo' ? ['slow=true:NoShedule'] : undefined,
   })
   cluster.setAgents([...(mistake === 'no-holder' ? [] : [holder]), ...(wanted.hasSpare ? [spare] : [])])
+  declareSize(world, wanted.hasSpare && !isScaledDown ? 2 : 1)
   if (mistake === 'mixed-up') mixUp(world, servers.at(-1)!, holder)
 }

@@ -12,6 +12,8 @@ export interface Subject {
   checkHealth?(): Promise<void>
   /** Creates the cluster of the inventory again, on fresh hosts. */
   recreate(): Promise<void>
+  /** Gives a host a new system. Default: a fresh host of the lab. */
+  reinstall?(host: string): Promise<void>
 }
 
 export interface World extends Subject {

@@ -2,9 +2,10 @@ import assert from 'node:assert/strict'
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { cut } from './faults.js'
+import { declareSize } from './inventory.js'
 import { holder, isSettled, type Model, mustAnswer, refusedMistakes, spare, type World } from './model.js'
 import { checkAddresses, checkMatch, snapshot } from './observe.js'
-import { describe, type Outcome, tsplay, type Watcher } from './tsplay.js'
+import { describe, type Outcome, playbook, tsplay, type Watcher } from './tsplay.js'
 
 interface Operation {
   words(world: World): string[]
@@ -21,11 +22,6 @@ interface Operation {
   /** Updates the model after a success. */
   done?(model: Model): void
 }
-
-const playbook = (name: string, ...variables: string[]) => [
-  `${name}.yaml`,
-  ...variables.flatMap((variable) => ['-e', variable]),
-]
 
 function latestBackup({ cluster }: World): string {
   const folder = join(cluster.dir, 'backups', String(cluster.vars.cluster_context))
@@ -52,7 +48,12 @@ const canRestore = ({ backup, wanted, isScaledDown }: Model) =>
 const hasSpareNode = ({ applied, wanted, isScaledDown }: Model) =>
   !!applied?.hasSpare && !!wanted.hasSpare && !isScaledDown
 const resize = (replicas: number): Operation => ({
-  words: () => playbook('scale', 'pool=agent', `replicas=${replicas}`),
+  words(world) {
+    declareSize(world, replicas)
+    return world.vars.cluster_pool_sizes
+      ? playbook('scale')
+      : playbook('scale', 'pool=agent', `replicas=${replicas}`)
+  },
   isAllowed: (model) => isSettled(model) && !!model.wanted.hasSpare,
   converges: true,
   done: (model) => Object.assign(model, { isScaledDown: replicas === 1 }),
@@ -98,6 +99,7 @@ export const operations = {
   },
   certificates: { words: () => playbook('certificates', 'rotate=true') },
   token: { words: () => playbook('token'), isAllowed: onK3s },
+  encryption: { words: () => playbook('secrets-encryption', 'rotate=true'), isAllowed: onK3s },
   stop: {
     words: () => playbook('stop'),
     isAllowed: onK3s,

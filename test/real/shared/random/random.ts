@@ -88,13 +88,18 @@ function runner(subject: Subject, log: Settings['log']) {
       await swapBack(model, world)
     }
   }
-  return { commandOf, run, servers: world.servers }
+  return { commandOf, run, linesRun: () => lines, servers: world.servers }
 }
 
-/** Runs given commands, separated by commas. One that the model does not allow is left out. */
-function replay(subject: Subject, lines: string, log: Settings['log'] = () => {}): Promise<number> {
-  const { commandOf, run } = runner(subject, log)
-  return run(lines.split(',').map((line) => commandOf(line.trim())))
+/** Runs given commands, separated by commas, and returns those that have run. The model may not allow some. */
+export async function replay(
+  subject: Subject,
+  lines: string,
+  log: Settings['log'] = () => {},
+): Promise<string[]> {
+  const { commandOf, run, linesRun } = runner(subject, log)
+  await run(lines.split(',').map((line) => commandOf(line.trim())))
+  return linesRun()
 }
 
 /** Runs random sequences of edits, operations and faults, and compares the cluster with a model after each step. */

@@ -70,7 +70,7 @@ export async function repair(model: Model, world: World): Promise<void> {
     appendFileSync(join(world.cluster.dir, 'playbooks.log'), `# ${text}\n`)
   }
   model.wanted.mistake = undefined
-  writeInventory(world, model.wanted)
+  writeInventory(world, model)
   // Without any host, there is no status.
   if (model.down.length > model.servers.length) await boot(model, world)
   for (let end = Date.now() + patienceMs; ;) {

@@ -4,7 +4,7 @@ import { once } from 'node:events'
 import { appendFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
-import type { RunEvent } from '../../../../runner/events.js'
+import type { RunEvent, TaskInfo } from '../../../../runner/events.js'
 import { exitCodes } from '../../../../runner/exit-codes.js'
 import type { World } from './model.js'
 
@@ -16,12 +16,15 @@ export interface Outcome {
   readonly errors: string
 }
 
-/** Called for each change. */
-export type Watcher = (host: string, kill: () => void) => void
+/** Called for each change on a host. */
+export type Watcher = (host: string, kill: (signal?: NodeJS.Signals) => void, task: TaskInfo) => void
 
 /** Runs the built program. `words` start with `apply` or a playbook. The results that are not `ok` go to playbooks.log. */
-export async function tsplay(world: World, words: readonly string[], watch?: Watcher): Promise<Outcome> {
-  const { cluster } = world
+export async function tsplay(
+  { cluster }: Pick<World, 'cluster'>,
+  words: readonly string[],
+  watch?: Watcher,
+): Promise<Outcome> {
   const log = (text: string) => appendFileSync(join(cluster.dir, 'playbooks.log'), `${text}\n`)
   const argv = [cluster.build.program, ...words, '-i', cluster.inventory, '--output', 'jsonl']
   const child = spawn(process.execPath, argv, { cwd: cluster.dir, stdio: ['ignore', 'pipe', 'pipe'] })
@@ -29,6 +32,10 @@ export async function tsplay(world: World, words: readonly string[], watch?: Wat
   const errors: string[] = []
   let isCheck = words[0] === 'apply' || words.includes('--check')
   let hasChanged = false
+  let isSignalled = false
+  const kill = (signal: NodeJS.Signals = 'SIGKILL') => {
+    isSignalled = child.kill(signal)
+  }
   log(`$ ${words.join(' ')}`)
   child.stderr.on('data', (chunk) => errors.push(String(chunk)))
   createInterface(child.stdout).on('line', (line) => {
@@ -44,15 +51,24 @@ export async function tsplay(world: World, words: readonly string[], watch?: Wat
     if (['failed', 'unreachable'].includes(status) && !ignored) errors.push(text)
     if (status !== 'changed' || isCheck) return
     hasChanged = true
-    watch?.(host, () => child.kill('SIGKILL'))
+    watch?.(host, kill, event.task)
   })
   const [code] = (await once(child, 'close')) as [number | null]
   clearTimeout(timer)
   log(`exit code ${code}`)
   const outcome = { code, hasChanged, errors: errors.join('\n').slice(-3000) }
-  assert.ok(code !== exitCodes.bug && code !== exitCodes.interrupted, describe(words, outcome))
+  assert.ok(
+    code !== exitCodes.bug && (isSignalled || code !== exitCodes.interrupted),
+    describe(words, outcome),
+  )
   return outcome
 }
 
 export const describe = (words: readonly string[], { code, errors }: Outcome): string =>
   `${words.join(' ')} ended with ${code}\n${errors}`
+
+/** Returns the words that run a playbook with these variables. */
+export const playbook = (name: string, ...variables: string[]): string[] => [
+  `${name}.yaml`,
+  ...variables.flatMap((variable) => ['-e', variable]),
+]

@@ -54,6 +54,7 @@ describe('consent in the inventory', () => {
     ['prune: true', 'scale'],
     ['replace_context: true', 'kubeconfig'],
     ['cluster_force_drain: true', 'reboot'],
+    ['firewall_cut_clients: true', 'apply'],
   ])('%s stops %s', (line, name) => {
     expect(findings(cluster(line), { playbook: `${name}.yaml` })).toEqual([
       expect.stringMatching(/error: .* in the inventory would let every run/),

@@ -1,5 +1,6 @@
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { recordText } from '../../../../roles/lib/cluster/node-record.js'
+import type { Halfway } from '../../../../roles/lib/cluster/types.js'
 import {
   chooseMembers,
   emptyMembership,
@@ -7,6 +8,7 @@ import {
   type MembershipRequest,
   requestProblem,
 } from '../../../../roles/lib/membership/members.js'
+import { resetRounds } from '../../../../roles/lib/membership/reset.js'
 import { readSpares, spareConfigMap, withoutApi } from '../../../../roles/lib/membership/spares.js'
 import { inventoryHosts } from '../../../../roles/lib/state/state.js'
 import { readStored } from '../../../support/stored.js'
@@ -165,4 +167,37 @@ it('refuses to reset a host that is down, but not a pool for its spare', () => {
   const reset = { removes: 'named', reset: 'wipe', names: ['gpu'] } as const
   expect(chosen(reset, { hosts })).toContain('the host of a3 was not read')
   expect(chosen(reset, { hosts, spares: { hosts: ['a3'] } })).toMatchObject({ first: ['host/a1', 'host/a2'] })
+})
+
+it('rejoins a server that is not Ready before the others', () => {
+  const { nodes } = cluster(['s1', 's2', { name: 's3', node: { ready: false } }, 'a1']).state
+  expect(resetRounds(['a1', 's2', 's3'], ['s1', 's2', 's3'], nodes)).toEqual([['s3'], ['s2'], ['a1']])
+})
+
+describe('after an interruption', () => {
+  const left = (name: string, halfway: Halfway) =>
+    found.hosts.map((host) =>
+      host.name === name ? { ...host, identity: { ...host.identity!, halfway } } : host,
+    )
+  const withoutNode = { nodes: found.nodes.filter(({ host }) => host !== 'a2') }
+  const sized = { groups: { server: ['s1'], gpu: ['a3', 'a1', 'a2'] }, sizes: [['gpu', 2]] } as const
+  const rejoin = { ...sized, removes: 'named', names: ['a2'], rejoins: true } as const
+
+  it('scale completes a Ready node whose join has not ended', () => {
+    expect(chosen(scaled(2), { hosts: left('a2', 'start') })).toMatchObject({ join: ['a2'] })
+  })
+
+  it('a recorded spare stays out if its removal has begun', () => {
+    const recorded = { ...withoutNode, spares: { hosts: ['a2'] } }
+    expect(chosen({}, { ...recorded, hosts: left('a2', 'removal') })).toMatchObject({ spare: ['a2'] })
+    expect(chosen({}, recorded)).toMatchObject({ spare: [] })
+  })
+
+  it('the host of a rejoin returns, and not the spare of its pool', () => {
+    const spares = { hosts: ['a3'] }
+    expect(chosen({ ...rejoin, reset: 'wipe' })).toMatchObject({ record: ['a3'] })
+    expect(chosen({ ...rejoin, reset: 'check' }, withoutNode)).toMatchObject({ join: ['a2'] })
+    expect(chosen(sized, { ...withoutNode, spares })).toMatchObject({ spare: ['a3'] })
+    expect(chosen({ ...rejoin, reset: 'join' }, { ...withoutNode, spares })).toMatchObject({ record: [] })
+  })
 })

@@ -249,7 +249,7 @@ it('suspects the clock of the controller if all hosts agree', () => {
 
 it('prints the inventory line after an interrupted upgrade with -e, and no restore', () => {
   expect(diagnosisLines(diagnosed({ s1: { installed: 'v1.35.0' } })).map(plainLine)).toEqual([
-    'cause: the version of s1 is newer than that of the inventory',
+    'cause: the upgrade is unfinished: the version of s1 is newer than that of the inventory',
     '  s1 has v1.35.0, the inventory v1.34.2',
     '  next:',
     '    1. Set k3s_version: v1.35.0 in the inventory',
@@ -278,6 +278,44 @@ describe('the network', () => {
 
   it('a failed check does not count once the check is off', () => {
     expect(causes({ a1: { checksNetwork: false, node: { unchecked: true } } })).toEqual([])
+  })
+})
+
+describe('a host that a run has left halfway', () => {
+  const leaving = { node: { cordoned: true, cordonedFor: 'removal' } }
+  const old = { installed: 'v1.34.1' }
+
+  it.each<[Record<string, Fault>, Partial<Case>, string, string]>([
+    [{}, { halfway: { a1: 'start' } }, 'the join or restart of a1 is', 'cluster.yaml'],
+    [{ a1: stopped }, { halfway: { a1: 'start' } }, 'the join or restart of a1 is', 'cluster.yaml'],
+    [{ a1: leaving }, {}, 'the removal of a1 is', 'cluster.yaml'],
+    [
+      { a1: { ...stopped, ...leaving } },
+      { halfway: { a1: 'removal' } },
+      'the removal of a1 is',
+      'cluster.yaml',
+    ],
+    [
+      {},
+      { halfway: { a2: 'removal' }, spare: ['a2'] },
+      'the removal of a2 is',
+      'remove-node.yaml -e node=host/a2',
+    ],
+    [{}, { halfway: { s1: 'upgrade' } }, 'the upgrade is', 'upgrade.yaml'],
+    [{ a1: stopped }, { halfway: { a1: 'restore' } }, 'a restore is', 'cluster.yaml'],
+    [{ a1: old }, {}, 'the upgrade is', 'upgrade.yaml'],
+  ])('is named, and its first command ends that: %#', (faults, more, name, command) => {
+    const found = diagnosed(faults, more)
+    expect(found.map(({ summary }) => summary)).toEqual([expect.stringContaining(`${name} unfinished`)])
+    expect(commands(found[0]!.steps)).toEqual([command])
+  })
+
+  it('has only the fault that stops its start', () => {
+    expect(causes({ a1: crashing }, { halfway: { a1: 'start' } })).toEqual(['crash'])
+  })
+
+  it('is only stopped if its node is not leaving', () => {
+    expect(causes({ a1: stopped }, { halfway: { a1: 'removal' } })).toEqual(['stopped'])
   })
 })
 
