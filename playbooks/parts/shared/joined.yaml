@@ -57,7 +57,4 @@
       run_once: true
       when: "!ansible_check_mode && kube_api_host !== null && kube_missing.length > 0"
 
-    - include_role: { name: kube_plan, tasks_from: members/record }
-      when: [kube_operation.reset === 'join', kube_membership.record !== null, kube_no_host_failed]
-
     - import_role: { name: kube_remove, tasks_from: check-removed }

@@ -26,7 +26,7 @@
   any_errors_fatal: true
   tasks:
     - include_role: { name: kube_plan, tasks_from: members/record }
-      when: ["!kube_after_joins", "kube_operation.reset !== 'join'", kube_membership.record !== null]
+      when: ["!kube_after_joins", kube_membership.record !== null]
 
     # Only scale knows that such a node is meant to stay.
     - name: Uncordon nodes left cordoned by an interrupted removal

@@ -85,6 +85,8 @@ export interface Membership extends ScalePlan {
   readonly spare: Hosts
   /** The next content of the record of spare hosts, or null if it stays. */
   readonly record: Hosts | null
+  /** The part of that record with the spares of the pools that have a declared size. */
+  readonly reserve: Hosts
   /** The hosts of a reset, in the groups that leave and join together. */
   readonly rounds: readonly Hosts[]
 }
@@ -103,7 +105,7 @@ export interface Refused {
 export const emptyMembership: Membership = {
   ...{ join: [], leave: [], stay: [], idle: [], unlisted: [] },
   ...{ first: [], last: [], pruned: [], departed: [], peers: [], successors: [], kept: [] },
-  ...{ spare: [], record: null, rounds: [] },
+  ...{ spare: [], record: null, reserve: [], rounds: [] },
 }
 
 /** Finds what is wrong with a request before any host is contacted. */
@@ -138,13 +140,8 @@ export function chooseMembers(request: MembershipRequest, found: Found): Choice 
   const spare = [...unwanted.filter((host) => !members.includes(host)), ...recorded]
   if (removes === 'none') return withoutRemovals(unwanted, members, spare, heldBackWarnings(spares, recorded))
   if (removes === 'departed') return withoutDeparted(request, found, unwanted)
-  // Until the hosts are back, the record tells them from the spares of a pool with a declared size.
   if (removes === 'named')
-    return withRecord(
-      named(request, found, spare),
-      spares,
-      request.rejoins && request.reset === 'wipe' ? spare : recorded,
-    )
+    return withReserve(withRecord(named(request, found, spare), spares, recorded), request, spares, recorded)
   if (answering.length === 0) return { problem: silentServers(request.servers, found.errors) }
   if (removes === 'old') return withRecord(replaced(request, found), spares, recorded)
   return scaled({ ...request, groups }, found, { unwanted, spares: recorded, losses })
@@ -155,6 +152,19 @@ function withRecord(choice: Choice | Refused, record: SpareRecord, hosts: Hosts)
   if ('problem' in choice) return choice
   const spare = hosts.filter((host) => !choice.members.join?.includes(host))
   return { ...choice, members: { spare, ...choice.members, record: nextSpares(record, spare) } }
+}
+
+/** Records the spares of the pools with a declared size before a rejoin, because its empty hosts will look like them. */
+function withReserve(
+  choice: Choice | Refused,
+  { rejoins, reset }: MembershipRequest,
+  record: SpareRecord,
+  recorded: Hosts,
+): Choice | Refused {
+  if ('problem' in choice || 'unknown' in record || !rejoins || reset !== 'wipe') return choice
+  const reserve = choice.members.spare!.filter((host) => !recorded.includes(host))
+  if (String(reserve) === String(record.reserve ?? [])) return choice
+  return { ...choice, members: { ...choice.members, record: recorded.toSorted(), reserve } }
 }
 
 function withoutRemovals(unwanted: Hosts, members: Hosts, spare: Hosts, warnings: readonly Reason[]): Choice {

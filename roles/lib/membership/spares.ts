@@ -4,15 +4,19 @@ import type { Hosts } from '../cluster/types.js'
 import type { PoolSizes } from '../inventory/pool-sizes.js'
 import type { PoolRequest } from './pool.js'
 
-/** The hosts that `scale` has left out of their pools, or the reason why they are unknown. */
-export type SpareRecord = { readonly hosts: Hosts } | { readonly unknown: Problem }
+/** The hosts that `scale` has left out of their pools, or the reason why they are unknown. Those in `reserve` only join last. */
+export type SpareRecord = { readonly hosts: Hosts; readonly reserve?: Hosts } | { readonly unknown: Problem }
 
 /** Returns the ConfigMap with the spare hosts. It is a stored format: see docs/journal.md. */
-export const spareConfigMap = (hosts: Hosts) => ({
+export const spareConfigMap = (hosts: Hosts, reserve: Hosts = []) => ({
   apiVersion: 'v1',
   kind: 'ConfigMap',
   metadata: { name: 'tsplay-spares', namespace: 'kube-system' },
-  data: { format: '1', hosts: JSON.stringify(hosts) },
+  data: {
+    format: '1',
+    hosts: JSON.stringify(hosts),
+    ...(reserve.length > 0 && { reserve: JSON.stringify(reserve) }),
+  },
 })
 
 const unknown = (reason: string, remedy: string): SpareRecord => ({
@@ -30,15 +34,17 @@ export interface SpareAnswer {
   readonly stdout?: string | undefined
 }
 
+const parseHosts = (text: string): Hosts => z.array(z.string()).parse(JSON.parse(text))
+
 export function readSpares({ rc = 0, stdout = '' }: SpareAnswer): SpareRecord {
   const name = 'the ConfigMap kube-system/tsplay-spares'
   if (rc !== 0) return unknown(`${name} cannot be read`, 'Repeat the command')
   if (stdout.trim() === '') return { hosts: [] }
   try {
-    const { format, hosts } = JSON.parse(stdout).data
+    const { format, hosts, reserve } = JSON.parse(stdout).data
     return Number(format) > 1
       ? unknown(`${name} has the format ${format}`, 'Use the newer version of tsplay that wrote it')
-      : { hosts: z.array(z.string()).parse(JSON.parse(hosts)) }
+      : { hosts: parseHosts(hosts), ...(reserve && { reserve: parseHosts(reserve) }) }
   } catch {
     return unknown(`${name} is damaged`, `Delete it, and run ${commandText('scale')} for each pool again`)
   }
@@ -71,7 +77,7 @@ export function recordedSpares(
 }
 
 /**
- * Orders the groups for pools that are below their size. The named hosts of a reset come first, and the recorded spares
+ * Orders the groups for pools that are below their size. The named hosts of a reset come first, and the reserve
  * last. Nodes keep their order, which decides who leaves.
  */
 export function inJoinOrder(
@@ -79,7 +85,7 @@ export function inJoinOrder(
   record: SpareRecord,
   nodes: Hosts,
 ): SpareRequest['groups'] {
-  const [members, spares] = [new Set(nodes), new Set('hosts' in record ? record.hosts : [])]
+  const [members, spares] = [new Set(nodes), new Set('hosts' in record ? record.reserve : [])]
   const rank = (host: string): number =>
     members.has(host)
       ? 0

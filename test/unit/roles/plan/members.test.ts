@@ -150,6 +150,12 @@ it('the ConfigMap tsplay-spares opens in format 1', () => {
     expect(readSpares({ stdout: other })).toHaveProperty('unknown')
 })
 
+it('the ConfigMap tsplay-spares opens with a reserve', () => {
+  const stdout = readStored('spares-reserve.json')
+  expect(readSpares({ stdout })).toEqual({ hosts: [], reserve: ['gpu-1'] })
+  expect(spareConfigMap([], ['gpu-1']).data).toEqual(JSON.parse(stdout).data)
+})
+
 it.each([
   [[''], 'is called'],
   [['a1', 'a4'], 'is called a4'],
@@ -194,10 +200,10 @@ describe('after an interruption', () => {
   })
 
   it('the host of a rejoin returns, and not the spare of its pool', () => {
-    const spares = { hosts: ['a3'] }
-    expect(chosen({ ...rejoin, reset: 'wipe' })).toMatchObject({ record: ['a3'] })
+    const spares = { hosts: [], reserve: ['a3'] }
+    expect(chosen({ ...rejoin, reset: 'wipe' })).toMatchObject({ record: [], reserve: ['a3'] })
     expect(chosen({ ...rejoin, reset: 'check' }, withoutNode)).toMatchObject({ join: ['a2'] })
     expect(chosen(sized, { ...withoutNode, spares })).toMatchObject({ spare: ['a3'] })
-    expect(chosen({ ...rejoin, reset: 'join' }, { ...withoutNode, spares })).toMatchObject({ record: [] })
+    expect(chosen({ ...rejoin, reset: 'join' }, { ...withoutNode, spares })).toMatchObject({ record: null })
   })
 })
