@@ -106,7 +106,6 @@ const tokenOf = (servers: 1 | 3): Command => ({
   servers,
   named: /token is unfinished/,
   async prepare(cluster) {
-    await Promise.all(cluster.servers.map((host) => cluster.lab.install(host, 'curl')))
     const tokens = {
       former: secretPart(await serverToken(cluster)),
       given: randomUUID(),
@@ -117,8 +116,7 @@ const tokenOf = (servers: 1 | 3): Command => ({
       return playbook('token', `new_token_file=${join(cluster.dir, name)}`)
     }
     const accepted = Object.entries(tokens).map(
-      ([name, token]) =>
-        `! curl -fsk -m 5 -o /dev/null -u server:${token} https://127.0.0.1:6443/v1-k3s/config || echo ${name}`,
+      ([name, token]) => `! K3S_TOKEN=${token} k3s secrets-encrypt status >/dev/null || echo ${name}`,
     )
     return {
       words: wordsFor('given'),

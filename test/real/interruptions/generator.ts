@@ -90,6 +90,7 @@ export async function interrupt(
   const start = await observe(cluster, first)
   const tasks = await run(cluster, first)
   const end = await observe(cluster, first)
+  assert.notDeepEqual(end.matters, start.matters, 'the test does not see the effect of the command')
   await expectFinished(cluster, 'without an interruption')
   const points = await pointsOf(tasks.length, first, settings)
   settings.log(`${name}: ${points.length} of ${tasks.length * signals.length} interruptions`)
