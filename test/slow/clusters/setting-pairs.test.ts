@@ -15,8 +15,8 @@ it.each(Object.keys(clusterSettings))(
   'every operation works with the setting %s.',
   (setting) =>
     withCluster(
-      // The servers of these share an address, or must admit each other.
-      ['api-vip', 'sources'].includes(setting) ? 'ha' : 'single',
+      // Only several servers move that address.
+      setting === 'api-vip' ? 'ha' : 'single',
       async (subject) =>
         expect(await replay(subject, sequence, log)).toEqual(expect.arrayContaining(Object.keys(operations))),
       [setting],
