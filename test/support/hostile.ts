@@ -59,7 +59,7 @@ const validArgsByModule: Readonly<Record<string, readonly object[]>> = {
       ...{ config_dir: '$DIR/d', data_dir: '$DIR/d', systemd_dir: '$DIR/d' },
     },
   ],
-  k3s_start: [{ unit: 'x', timeout: 1 }],
+  k3s_start: [{ unit: 'x', data_dir: '$DIR/d', timeout: 1 }],
   k3s_wake_pods: [{ nodes: ['x'], timeout: 1 }],
   k8s_manifest: [{ definition: { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'x' } } }],
   k8s_wait: [{ api: true }, { node: 'x', version: 'x' }],

@@ -3,7 +3,7 @@
 - include_role: { name: k3s_cluster, tasks_from: node-name }
 
 - name: Start the stopped servers at the same time
-  k3s_start: { unit: <%= k3s_unit %>, timeout: <%= vars.k3s_start_timeout ?? 600 * cluster_timeout_factor %> }
+  k3s_start: { unit: <%= k3s_unit %>, data_dir: <%= k3s_data_dir %>, timeout: <%= vars.k3s_start_timeout ?? 600 * cluster_timeout_factor %> }
   when: facts.k3s.role === 'server' && facts.k3s.service !== 'active'
   failed_when: false
   register: k3s_started_together

@@ -52,7 +52,7 @@
   when: k3s_is_node && inventory_hostname === k3s_restore_api_host
 
 - name: Start k3s
-  k3s_start: { unit: <%= k3s_unit %>, timeout: <%= k3s_start_timeout %> }
+  k3s_start: { unit: <%= k3s_unit %>, data_dir: <%= k3s_data_dir %>, timeout: <%= k3s_start_timeout %> }
   register: k3s_started
 
 - import_tasks: ready.yaml

@@ -7,7 +7,7 @@ const args = z.strictObject({
   unit,
   restart: bool.default(false).describe('Restart the service if it is running.'),
   timeout: seconds.default(600).describe('Time limit of the start, in seconds.'),
-  data_dir: path.default('/var/lib/rancher/k3s').describe('The data directory of k3s.'),
+  data_dir: path.describe('The data directory of k3s.'),
   token_grace: seconds
     .default(0)
     .describe('For how many seconds the servers may refuse the token, because it is new.'),
@@ -127,7 +127,7 @@ export const k3sStart = defineModule({
       'Also enables the service. k3s retries forever if the cluster rejects it, so the module fails as soon as the log shows that. If k3s exits for ' +
       'another reason, it is started up to three times. If the cluster rejects the certificate of the kubelet, that is deleted, so that k3s uses its token. `began` of the result is the time of the start, as `since` of `k8s_wait` takes it. ' +
       'A failure has the fields of `k3s_log`.',
-    examples: ['- name: Restart the agent\n  k3s_start: { unit: k3s-agent, restart: true }'],
+    examples: ['- name: Restart the agent\n  k3s_start: { unit: k3s-agent, data_dir: /var/lib/rancher/k3s, restart: true }'],
   },
   args,
   probe: (host, args: Args) => service.probe(host, asService(args)),

@@ -3,7 +3,7 @@
   setup: "printf '[Service]\\nExecStart=/bin/sleep 1000\\n[Install]\\nWantedBy=multi-user.target\\n' > /etc/systemd/system/case.service; systemctl daemon-reload"
   watch: systemctl is-active case || systemctl is-enabled case || true
   cleanup: systemctl disable --now case; rm /etc/systemd/system/case.service; systemctl daemon-reload
-  args: { unit: case, timeout: 30 }
+  args: { unit: case, data_dir: /var/lib/rancher/k3s, timeout: 30 }
   expect: { change: [enable case.service, start case.service] }
   verify: systemctl is-active case && systemctl is-enabled case
 - name: waits for a start that is in progress
@@ -21,7 +21,7 @@
     systemctl enable --now --no-block case
     until [ "$(systemctl is-active case)" = activating ]; do sleep 0.1; done
   cleanup: systemctl disable --now case; rm /etc/systemd/system/case.service; systemctl daemon-reload
-  args: { unit: case, timeout: 30 }
+  args: { unit: case, data_dir: /var/lib/rancher/k3s, timeout: 30 }
   expect: { change: [wait for the start of case.service] }
   verify: systemctl is-active case
 - name: restarts a service with its modified unit file
@@ -32,7 +32,7 @@
     systemctl enable --now case
     sed -i s/1000/2000/ /etc/systemd/system/case.service
   cleanup: systemctl disable --now case; rm /etc/systemd/system/case.service; systemctl daemon-reload
-  args: { unit: case, restart: true, timeout: 30 }
+  args: { unit: case, data_dir: /var/lib/rancher/k3s, restart: true, timeout: 30 }
   expect: { change: [restart case.service] }
   verify: "tr '\\0' ' ' </proc/$(systemctl show -p MainPID case | cut -d= -f2)/cmdline | grep 'sleep 2000'"
   second_run: changed
@@ -49,7 +49,7 @@
     EOF
     systemctl daemon-reload
   cleanup: systemctl disable --now case; rm /etc/systemd/system/case.service; systemctl daemon-reload
-  args: { unit: case, timeout: 60 }
+  args: { unit: case, data_dir: /var/lib/rancher/k3s, timeout: 60 }
   expect: { error: "could not start case.service because it" }
 - name: retries after a transient failure
   needs: systemd
@@ -64,7 +64,7 @@
     EOF
     systemctl daemon-reload
   cleanup: systemctl disable --now case; rm -f /etc/systemd/system/case.service /run/case-ended; systemctl daemon-reload
-  args: { unit: case, timeout: 60 }
+  args: { unit: case, data_dir: /var/lib/rancher/k3s, timeout: 60 }
   expect: {}
   verify: systemctl is-active case
 - name: reports the likely cause if the service exits
@@ -79,7 +79,7 @@
     EOF
     systemctl daemon-reload
   cleanup: systemctl disable --now case; rm /etc/systemd/system/case.service; systemctl daemon-reload
-  args: { unit: case, timeout: 60 }
+  args: { unit: case, data_dir: /var/lib/rancher/k3s, timeout: 60 }
   expect: { error: "likely: a disk is full" }
 - name: waits for a new token that the servers refuse at first
   needs: systemd
@@ -94,6 +94,6 @@
     EOF
     systemctl daemon-reload
   cleanup: systemctl disable --now case; rm /etc/systemd/system/case.service; systemctl daemon-reload
-  args: { unit: case, timeout: 60, token_grace: 60 }
+  args: { unit: case, data_dir: /var/lib/rancher/k3s, timeout: 60, token_grace: 60 }
   expect: {}
   verify: systemctl is-active case
