@@ -43,6 +43,8 @@ interface State {
   readonly planned?: Planned
 }
 
+const unreadWarning = 'the API does not answer, so it is unknown which objects and charts exist or differ'
+
 const clientOf = (host: ProbeHost, { kubectl, timeout }: RequestArgs): Client => ({
   host,
   kubectl: kubectlLine(kubectl),
@@ -129,10 +131,12 @@ export const kubeObjects = defineModule({
           ? `chart ${chart.metadata.name} cannot be installed: ${preview.obstacle.cause}`
           : [],
       )
+      const objects = requestedObjects(request, steps)
+      const isUnread = !request.creates_cluster && objects.length > 0
       return {
         inputs,
-        objects: requestedObjects(request, steps),
-        warnings: [...uncheckedWarnings(steps), ...obstacles],
+        objects: isUnread ? objects.map((object) => ({ ...object, unread: true })) : objects,
+        warnings: [...(isUnread ? [unreadWarning] : []), ...uncheckedWarnings(steps), ...obstacles],
       }
     }
     const client = clientOf(host, args)

@@ -21,6 +21,7 @@ export const kubePlanExtras = defineControl({
           note: text.optional(),
           keys: z.array(setting).optional(),
           loses: bool.optional(),
+          unread: bool.optional(),
           source: text.optional(),
           images: z.array(text).optional(),
           chart: text.optional(),

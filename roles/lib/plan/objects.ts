@@ -46,8 +46,9 @@ function groupOf(objects: readonly PlannedObject[], isKnown: boolean): OutlineCh
   }
 }
 
-/** @param isKnown whether the objects were compared with the cluster */
-export function objectChanges(objects: readonly PlannedObject[], isKnown: boolean): OutlineChange[] {
+/** @param answers whether the API has answered the survey, or the cluster is new. It may have gone down since. */
+export function objectChanges(objects: readonly PlannedObject[], answers: boolean): OutlineChange[] {
+  const isKnown = answers && !objects.some(({ unread }) => unread)
   const groups = Map.groupBy(objects, (object) => (!object.chart && object.source) || object)
   return [...groups.values()].flatMap((group) =>
     group.length <= maxListed ? group.map((object) => changeOf(object, isKnown)) : groupOf(group, isKnown),

@@ -19,6 +19,8 @@ export interface PlannedObject {
   readonly keys?: readonly Setting[] | undefined
   /** Set if the step deletes data. */
   readonly loses?: boolean | undefined
+  /** Set if the cluster exists, but its API has not answered. The object may be there already. */
+  readonly unread?: boolean | undefined
   /** Its manifest, or the chart whose CRD it is. The plan sums up the objects of a large source. */
   readonly source?: string | undefined
   /** The images that change, such as `queue 2.1 → 2.2`. */
