@@ -33,7 +33,7 @@ export interface Results {
   kube_status_snapshot: { time: number | null; has_token: boolean; token_prefix: string | null }
   kube_status_backups: { age?: number | null; problem?: Text; warning?: Text }
   kube_status_cache: { stdout?: string }
-  kube_status_log: { cause: Text; errors: readonly string[] }
+  kube_status_log: { cause: Text; errors: readonly string[]; crashing?: boolean; indirect?: boolean }
   kube_digests: readonly string[]
   kube_test_image: Text
 
@@ -61,6 +61,9 @@ export interface Params {
 
   /** Whether the server has no installation, so that the step `nodes` skips it. Default: false. */
   kube_is_empty?: boolean
+
+  /** For the step `resume`: the server, the mark of its checkpoint, and the restored paths. */
+  kube_resumed: { host: string; mark: string; paths: readonly string[] }
 
   kube_downloads: readonly Download[]
   kube_architectures: readonly string[]

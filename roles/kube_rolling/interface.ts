@@ -1,6 +1,8 @@
 import type { ResultOf } from 'tsplay/roles/lib/cluster/result.js'
 import type { TaskResult } from 'tsplay/roles/lib/cluster/types.js'
 import type { Checkpoint } from 'tsplay/roles/lib/node/checkpoint.js'
+import type { Controller } from 'tsplay/roles/lib/node/controllers.js'
+import type { Proof } from 'tsplay/roles/lib/node/proof.js'
 import type { RestartReason } from 'tsplay/roles/lib/node/reasons.js'
 import type { Turn } from 'tsplay/roles/lib/plan/turns.js'
 import type { Change } from 'tsplay/roles/lib/state/request.js'
@@ -23,6 +25,8 @@ export interface Params {
   /** Whether `kube_apply` has already seen what the turn waits for. Default: false. */
   kube_seen_ready?: boolean
   kube_checkpoint?: Checkpoint | null
+  /** The controllers that the change can affect. Null if it changes no files of a server. */
+  kube_controllers?: readonly Controller[] | null
   /** The turn of this host in the play's phase. kube_common computes it. */
   kube_planned_turn?: Turn | null
 }
@@ -33,6 +37,9 @@ export interface Results {
   /** The result of the task that failed. */
   kube_failure: TaskResult
   kube_rollback: 'done' | 'kept' | 'none' | { error?: string }
+  /** Whether the controllers of this server have not run since its turn. Unset before that turn. */
+  kube_awaits_proof: boolean
+  kube_proof: Proof
   kube_restored: ResultOf<typeof kubeCheckpoint>
 }
 

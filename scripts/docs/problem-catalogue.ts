@@ -162,6 +162,7 @@ export const problemCodes: Catalogue = {
   'unenforced-list': ['A list of sources does not restrict its ports.', 'Run `apply`.'],
   unfinished: ['An operation was interrupted.', 'Run the command that the message names.'],
   'unfinished-removal': ['A run has deleted a node, but not uninstalled its host.', 'Run `apply --prune`.'],
+  unproven: ['No server with changed controllers has led yet.', 'Apply the change to all servers.'],
   'unfit-host': ['A host does not meet a requirement.', 'Correct the host, or use another.'],
   unhealthy: ['`status` has found problems.', 'Read its findings.'],
   'unidentified-host': [

@@ -31,10 +31,10 @@ const earlier =
 /** All scenarios with real clusters. `test:real`, `test:all`, the nightly workflow and docs/contributing/coverage.md read this list. */
 export const registry = {
   'k3s-single': k3s(
-    'one server: verify, stopped nodes, the rollback of wrong flags and values, a damaged SQLite file, scale, drains, a local volume, a reinstalled host, an application that loses its machine and its volume, a new host name, backup, a new token, upgrade, restores, reset',
+    'one server: verify, stopped nodes, the rollback of wrong flags and values, a new server whose controllers crash, a damaged SQLite file, scale, drains, a local volume, a reinstalled host, an application that loses its machine and its volume, a new host name, backup, a new token, upgrade, restores, reset',
   ),
   'k3s-ha': k3s(
-    'three servers: own CAs, users, zones, failing node checks, the quorum guard, the rollback of wrong flags, damaged backups, a new token, upgrade, restores, a recovery from one server, reset',
+    'three servers: own CAs, users, zones, failing node checks, the quorum guard, the rollback of wrong flags and of crashing controllers, also after a killed run, damaged backups, a new token, upgrade, restores, a recovery from one server, reset',
     'own CAs with an external database; equal values of product_uuid',
   ),
   'k3s-split': k3s(
@@ -123,7 +123,7 @@ export const registry = {
     'dl.k8s.io and registry.k8s.io themselves',
   ),
   'kubeadm-single': kubeadm(
-    'one server: addons, certificates, a change of the cgroup driver, reboot, the rollback of wrong flags, repair with the API server down, backup, restores',
+    'one server: addons, certificates, a change of the cgroup driver, reboot, the rollback of wrong flags and of crashing controllers, also after a killed run, repair with the API server down, backup, restores',
     'Calico, IPVS, CRI-O',
   ),
   'kubeadm-ha': kubeadm(

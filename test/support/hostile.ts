@@ -66,6 +66,8 @@ const validArgsByModule: Readonly<Record<string, readonly object[]>> = {
   kubeadm_cluster_info: [{}],
   kube_installation: [{}],
   kube_checkpoint: [{ dir: '$DIR/d', part: 'x', paths: ['$DIR/f'], mark: 'x' }],
+  kube_unproven: [{ dir: '$DIR/d', state: 'begun', controllers: [{ name: 'x', lease: 'x' }], error: 'x' }],
+  kube_unproven_info: [{ dir: '$DIR/d', unit: 'x' }],
   kube_objects: [{ record: '', controller: true, packaged: ['x'] }],
   kube_failed_charts: [{ controller: true }],
   kube_traefik_info: [{}],

@@ -54,6 +54,15 @@
   tasks:
     - import_role: { name: k3s_server, tasks_from: &tasks "<%= kube_operation.changes === 'version' ? 'upgrade' : 'main' %>" }
 
+- name: Wait for the controllers of the changed servers
+  hosts: <%= kubeUnprovenServers(k3s_servers, hostvars).slice(0, 1) %>
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  roles: [k3s_cluster]
+  tasks:
+    - include_role: { name: kube_rolling, tasks_from: controllers }
+
 - name: Install the agents in batches
   vars: { kube_phase: k3s-agents, k3s_leading_server: *leader }
   hosts: "<%= kube_operation.changes === 'all' ? k3s_agents : kube_phase_hosts %>"

@@ -47,6 +47,16 @@
   tasks:
     - include_role: { name: kubeadm_node, tasks_from: control-plane }
 
+# Before the upload, so that no joining server gets settings that crash.
+- name: Wait for the controllers of the changed servers
+  hosts: <%= kubeUnprovenServers(kubeadm_servers, hostvars).slice(0, 1) %>
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  roles: [kubeadm_cluster]
+  tasks:
+    - include_role: { name: kube_rolling, tasks_from: controllers }
+
 - name: Upload the kubeadm configuration
   vars: { kube_phase: kubeadm-upload }
   hosts: <%= kube_phase_hosts %>

@@ -13,9 +13,15 @@ interface Layout {
 
 /** The files that tsplay writes, and that k3s reads at its start. */
 const pathsOf = ({ config, data, units, unit }: Layout): string[] => [
-  ...['config.yaml', 'psa.yaml', 'files', 'registries.yaml', 'registries.d', `${unit}.env`].map(
-    (name) => `${config}/${name}`,
-  ),
+  ...[
+    'config.yaml',
+    'psa.yaml',
+    'files',
+    '.tsplay-files',
+    'registries.yaml',
+    'registries.d',
+    `${unit}.env`,
+  ].map((name) => `${config}/${name}`),
   ...['00-tsplay-registration', '05-tsplay-runtime', 'zz-tsplay-upgrade'].map(
     (name) => `${config}/config.yaml.d/${name}.yaml`,
   ),

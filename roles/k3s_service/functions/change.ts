@@ -1,7 +1,7 @@
 import { pure } from 'tsplay'
 import { type ServerAnswer, viewCluster } from 'tsplay/roles/lib/cluster/cluster-view.js'
 import type { Hosts, HostVars } from 'tsplay/roles/lib/cluster/types.js'
-import { dueOf } from 'tsplay/roles/lib/k3s/service/change.js'
+import { controllersOf, dueOf } from 'tsplay/roles/lib/k3s/service/change.js'
 import type { ServiceFile } from 'tsplay/roles/lib/k3s/types.js'
 import type { Results } from '../interface.js'
 
@@ -32,6 +32,7 @@ export const k3sHasDifferences = pure(({ results = [] }: Compared): boolean =>
 )
 
 export const k3sDue = pure(dueOf)
+export const k3sControllers = pure(controllersOf)
 
 /** Whether etcd is known to have no member of this node. */
 export const k3sLacksMember = pure(

@@ -1,6 +1,6 @@
 import { defineModule, z } from 'tsplay'
 import { int, outputText, shellScript } from 'tsplay/kit'
-import { isCrashing } from 'tsplay/roles/lib/k3s/service/failures.js'
+import { isCrashing, isIndirect } from 'tsplay/roles/lib/k3s/service/failures.js'
 import { logFunctions, logOf, logText, logValues, unit } from 'tsplay/roles/lib/k3s/service/log.js'
 
 const args = z.strictObject({
@@ -27,7 +27,7 @@ export const k3sLog = defineModule({
     summary: 'Find errors in the log of k3s and explain them',
     description:
       'Returns `cause` (the problem and its solution, or null), `errors` (the last five errors), `last` (the last lines, if there are no errors), ' +
-      '`text` (all of this as lines) and `crashing` (whether k3s has ended twice with a permanent error, or with the same unknown one). Changes nothing.',
+      '`text` (all of this as lines), `indirect` (whether any crash of a server would explain the cause) and `crashing` (whether k3s has ended twice with a permanent error, or with the same unknown one). Changes nothing.',
     examples: [
       '- name: Find out why k3s fails\n  k3s_log: { unit: k3s-agent }\n  register: log\n\n- debug: { msg: <%= log.text %> }',
     ],
@@ -41,5 +41,5 @@ export const k3sLog = defineModule({
   neverChanges: true,
   diff: () => undefined,
   apply: async () => ({}),
-  result: ({ unit }, log) => ({ ...log, text: logText(unit, log) }),
+  result: ({ unit }, log) => ({ ...log, indirect: isIndirect(log.cause), text: logText(unit, log) }),
 })

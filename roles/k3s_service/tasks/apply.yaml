@@ -18,6 +18,11 @@
   include_tasks: configure.yaml
   when: "!k3s_keeps_files"
 
+# An argument may still name such a file. Its loss must show while the change can be undone.
+- name: Delete the files that left k3s_files
+  include_tasks: files.yaml
+  when: k3s_dropped_files.length > 0 && kube_is_server
+
 # config.yaml comes first: without data and without `server`, k3s would create a cluster.
 - name: Give up the data of a removed member
   include_tasks: rejoin.yaml

@@ -23,8 +23,10 @@
     kube_undo: { role: k3s_service, tasks: failed }
     kube_checkpoint: "<%= facts.k3s.role === null || k3s_found.rejoins ? null : k3sCheckpoint(k3s_layout, facts.k3s, k3s_loaded_lines, k3s_due.change) %>"
     kube_since: "<%= k3s_due.start === null || (vars.k3s_started_early && facts.k3s.role === null) ? null : vars.k3s_started.began ?? null %>"
-    # The node has files for a rollback, and was restarted.
-    k3s_watches: <%= kube_saves && kube_since !== null && kube_turn.wait !== null %>
+    # start-early.yaml has waited for those of the first server.
+    kube_controllers: "<%= vars.k3s_started_early === true && k3s_is_first_server ? [] : k3s_controllers %>"
+    # The node has files for a rollback or controllers that may crash, and was started.
+    k3s_watches: <%= (kube_saves || k3s_controllers.length > 0) && kube_since !== null && kube_turn.wait !== null %>
     kube_seen_ready: "<%= k3s_watches ? vars.k3s_watched?.msg === undefined : vars.k3s_start_is_open === true %>"
 
 - name: Delete the external addresses of flannel, now that the API is back

@@ -15,4 +15,6 @@
 - import_tasks: state.yaml
 
 - name: Decide what the node needs
-  set_fact: { k3s_due: "<%= k3sDue(k3s_found, k3s_wanted) %>" }
+  set_fact:
+    k3s_due: <%= k3sDue(k3s_found, k3s_wanted) %>
+    k3s_controllers: "<%= kube_is_server ? k3sControllers(k3s_found, k3s_wanted, k3sDue(k3s_found, k3s_wanted), k3s_dropped_files) : [] %>"

@@ -6,8 +6,21 @@
 - name: Start the first server
   when: k3s_is_first_server
   block:
-    - import_tasks: start.yaml
+    - include_role: { name: kube_rolling, tasks_from: controllers/begin }
+      vars: { kube_controllers: <%= k3s_controllers %> }
+      when: k3s_controllers.length > 0
 
+    - import_tasks: start.yaml
+  rescue:
+    - import_tasks: failed.yaml
+
+# No node can join a server that crashes.
+- include_role: { name: kube_rolling, tasks_from: controllers }
+  when: k3s_is_first_server && k3s_controllers.length > 0
+
+- name: Wait for the first server
+  when: k3s_is_first_server
+  block:
     # k3s reports startup before the kubelet parses its arguments. Servers that join with an invalid one would break etcd quorum.
     # Agents do not wait: one that registers after the controllers have started can need 30 s for a heartbeat.
     - name: Wait until the first server is Ready

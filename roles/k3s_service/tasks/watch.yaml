@@ -14,17 +14,3 @@
 - name: Check that k3s keeps running
   fail: { code: crash, msg: <%= k3s_unit %>.service ends after each start }
   when: k3s_watched_log.crashing === true
-
-- name: Watch the start of the controllers
-  vars:
-    k3s_watch_seconds: <%= k3sWatchSeconds(inventory_hostname, k3s_servers, k3s_settings, k3s_has_etcd || k3s_external_database) %>
-  when: [facts.init === 'systemd', k3s_watch_seconds > 0]
-  block:
-    - name: Wait for the controllers
-      script: keeps-running.sh <%= quote(k3s_unit) %> <%= Math.ceil(k3s_watch_seconds * cluster_timeout_factor) %>
-      changed_when: false
-      register: k3s_lasted
-
-    - name: Check that k3s outlives their start
-      fail: { code: crash, msg: <%= k3s_unit %>.service ends soon after its start }
-      when: k3s_lasted.stdout.includes('ended')

@@ -10,7 +10,9 @@ export const kubeCheckStep = defineControl({
     examples: ["- kube_check_step: { phase: check-nodes, note: 'unfinished: pod network' }"],
   },
   args: z.strictObject({
-    phase: z.enum(['check-nodes', 'check-dns']).describe('Distinguishes the steps of different plays.'),
+    phase: z
+      .enum(['check-nodes', 'check-dns', 'check-controllers'])
+      .describe('Distinguishes the steps of different plays.'),
     note: text.describe('What is checked.'),
   }),
   sets: ['kube_plan_steps'],

@@ -3,3 +3,4 @@ kube_change: { action: none }
 kube_undo: { role: kube_rolling, tasks: fail }
 kube_since: null
 kube_checkpoint: null
+kube_controllers: null

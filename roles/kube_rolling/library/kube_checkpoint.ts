@@ -1,5 +1,6 @@
 import { defineModule, z } from 'tsplay'
 import { mustRun, outputLines, path, shellScript, text } from 'tsplay/kit'
+import { checkpointFunctions } from 'tsplay/roles/lib/node/checkpoint.js'
 
 const line = text.refine((value) => !value.includes('\n'), 'must be one line')
 
@@ -26,17 +27,7 @@ const script = shellScript(
   'apply',
   ['dir', 'state', 'paths', 'mark'],
   `set -e
-discard() {
-  [ ! -e "$dir" ] || mv "$dir" "$dir.new"
-  rm -rf "$dir.new"
-}
-# Prints the content of a file, or of all files in a directory.
-content() {
-  if [ -d "$1" ]; then (cd "$1" && find . -type f -exec sha256sum {} + | sort)
-  elif [ -e "$1" ]; then sha256sum <"$1"
-  fi
-}
-rm -rf "$dir.new"
+${checkpointFunctions}rm -rf "$dir.new"
 case $state in
   absent) discard ;;
   saved)

@@ -103,6 +103,7 @@ export const kubeStatusEvidence = pure(
       ...input.kube_probed.probe,
       ...(log && { log }),
       ...tokenEvidence(input.facts[input.kube_distribution]),
+      ...(input.facts[input.kube_distribution]?.unproven === 'changed' && { hasUnprovenControllers: true }),
       ...(cache?.stdout === 'stalled' && { hasStalledCache: true }),
     },
     clockMs: input.facts.time.offset_ms,

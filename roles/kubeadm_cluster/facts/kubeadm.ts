@@ -1,4 +1,5 @@
 import { defineFacts } from 'tsplay'
+import { unprovenFact, unprovenRecord } from 'tsplay/roles/lib/cluster/unproven.js'
 import { defaultEtcdDir } from 'tsplay/roles/lib/kubeadm/documents.js'
 import { foundNode } from 'tsplay/roles/lib/kubeadm/found.js'
 import { type PolicyQueue, policyQueueScript } from 'tsplay/roles/lib/kubeadm/network-policies.js'
@@ -33,6 +34,7 @@ kubeadm_data=$(sed -n 's/^etcd_dir //p' /etc/kubernetes/tsplay/state 2>/dev/null
 [ ! -d "\${kubeadm_data:-${defaultEtcdDir}}/member" ] || echo data
 [ ! -r /run/tsplay-kubeadm/lock ] || flock -n /run/tsplay-kubeadm/lock true || echo busy
 [ ! -e /var/lib/kubelet/pki/kubelet-server-current.pem ] || echo serving
+for file in ${unprovenRecord} ${unprovenRecord}/standby; do [ ! -e "/etc/kubernetes/tsplay/$file" ] || echo "$file"; done
 if [ -r /etc/kubernetes/tsplay/state ]; then
   say kubeadm_state; cat /etc/kubernetes/tsplay/state
   say kubeadm_ca; [ ! -e /etc/kubernetes/pki/ca.crt ] || sha256sum </etc/kubernetes/pki/ca.crt
@@ -63,6 +65,7 @@ fi`,
       found,
       etcd_dir: state.etcd_dir ?? found?.etcd_dir ?? (hasBegun ? defaultEtcdDir : null),
       has_data: found ? found.etcd_dir !== null : markers.includes('data'),
+      ...unprovenFact(markers),
       busy: markers.includes('busy'),
       ca: first('kubeadm_ca')?.slice(0, 64) ?? null,
       kubelet_files: first('kubeadm_kubelet')?.slice(0, 64) ?? null,

@@ -21,7 +21,7 @@ const externalEtcd = (addresses: readonly string[]) => ({
 /** Builds the ClusterConfiguration. It always sets `controlPlaneEndpoint`, which kubeadm needs to add servers. */
 export const kubeadmClusterDocument = pure(
   (input: {
-    kubeadm_cluster_config: Partial<ClusterDocument> & { scheduler?: Component }
+    kubeadm_cluster_config: Partial<ClusterDocument>
     kubeadm_url: string
     api_vip: Text
     kubeadm_pod_subnet: string

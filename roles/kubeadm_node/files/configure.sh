@@ -25,7 +25,8 @@ data_format() {
 # Once a component has run with another format, its previous files are no way back.
 checkpoint=tsplay/.tsplay-checkpoint-control-plane
 commit_format() {
-  [ "$(data_format "$1" .)" = "$(data_format "$1" "$checkpoint/root/etc/kubernetes")" ] || rm -rf "$checkpoint"
+  [ "$(data_format "$1" .)" = "$(data_format "$1" "$checkpoint/root/etc/kubernetes")" ] ||
+    rm -rf tsplay/.tsplay-checkpoint-controllers/paths "$checkpoint"
 }
 
 # Whether a pod of the new manifest has logged a wrong argument. Waiting would not help.

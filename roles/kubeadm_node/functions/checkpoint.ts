@@ -1,4 +1,5 @@
 import { pure } from 'tsplay'
+import { affectedControllers } from 'tsplay/roles/lib/kubeadm/controllers.js'
 import type { NodeState } from 'tsplay/roles/lib/kubeadm/types.js'
 import { type Checkpoint, runtimeFiles } from 'tsplay/roles/lib/node/checkpoint.js'
 import type { Change } from 'tsplay/roles/lib/state/request.js'
@@ -19,7 +20,7 @@ const parts = {
       'tsplay/manifests',
       ...components.map((name) => `manifests/${name}.yaml`),
     ].map((path) => `/etc/kubernetes/${path}`),
-    keys: ['control_plane', 'etcd', 'mounted'],
+    keys: ['control_plane', 'etcd', 'mounted', 'controller_manager', 'scheduler'],
   },
   kubelet: {
     paths: [
@@ -41,6 +42,8 @@ export const kubeadmCheckpoint = pure(
     return { part, paths: isReversible ? paths : [], mark: state[keys[0]] === undefined ? null : mark }
   },
 )
+
+export const kubeadmControllers = pure(affectedControllers)
 
 export const kubeadmRuntimeCheckpoint = pure(
   (): Checkpoint => ({ part: 'runtime', paths: Object.values(runtimeFiles('kubeadm')), mark: '{}' }),

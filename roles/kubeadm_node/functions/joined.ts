@@ -26,6 +26,8 @@ export const kubeadmJoinedState = pure(
       proxy: null,
       dns_addon: null,
       proxy_addon: null,
+      controller_manager: null,
+      scheduler: null,
     }
     return { ...wanted, begun: null, ...(isCurrent && wanted.role === 'server' ? {} : unknown) }
   },

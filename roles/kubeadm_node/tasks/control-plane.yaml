@@ -4,3 +4,4 @@
     kube_apply: { role: kubeadm_node, tasks: restart-control-plane }
     kube_undo: { role: kubeadm_node, tasks: failed }
     kube_checkpoint: <%= kubeadmCheckpoint('control-plane', kubeadm_state, kube_change) %>
+    kube_controllers: <%= kubeadmControllers(kubeadm_settings, kubeadm_state, kubeadm_wanted) %>

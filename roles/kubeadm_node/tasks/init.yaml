@@ -9,6 +9,11 @@
   vars: { kubeadm_creates: true }
   when: kubeadm_has_external_ca && !ansible_check_mode
 
+# The cluster of a restore is only temporary.
+- include_role: { name: kube_rolling, tasks_from: controllers/begin }
+  vars: { kube_controllers: "<%= kubeadmControllers(kubeadm_settings, {}, kubeadm_wanted) %>" }
+  when: "!ansible_check_mode && !groups.kube_rebuilt && kubeadmControllers(kubeadm_settings, {}, kubeadm_wanted).length > 0"
+
 - name: Create the cluster
   kubeadm_step:
     src: init.sh

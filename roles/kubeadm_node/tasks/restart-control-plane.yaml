@@ -21,7 +21,7 @@
         src: configure.sh
         argv: <%= kubeadm_changed_parts %>
         before: <%= Object.fromEntries(['control_plane', ...kubeadm_changed_parts].map(part => [part, null])) %>
-        after: <%= kubeadmParts(kubeadm_wanted, 'etcd mounted') %>
+        after: <%= kubeadmParts(kubeadm_wanted, 'etcd mounted controller_manager scheduler') %>
         installation: <%= kubeadm_installation %>
       vars:
         tsplay_changes: [change the static pods of the control plane]

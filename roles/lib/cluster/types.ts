@@ -29,6 +29,8 @@ export interface Installed {
   /** The URL in the settings of a k3s node through which it joins. */
   readonly server?: Text
   readonly unfinished?: readonly UnfinishedOperation[]
+  /** Set if the controllers of this server have not run since their change. With `standby`, a run has seen another server lead. */
+  readonly unproven?: 'changed' | 'standby'
   readonly empty_token?: EmptyToken
 }
 

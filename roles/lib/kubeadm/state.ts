@@ -1,4 +1,5 @@
 import { sha256 } from 'tsplay/kit'
+import { controllerInputs } from './controllers.js'
 import { addressOf, etcdDirOf, kubeletFiles } from './documents.js'
 import type { NodeSettings, NodeState } from './types.js'
 
@@ -61,5 +62,6 @@ export function wantedState(node: NodeSettings): NodeState {
     proxy: digest(proxy),
     dns_addon: digest(cluster.dns, cluster.imageRepository, patchesOf(/^corednsdeployment$/)),
     proxy_addon: digest(cluster.proxy, cluster.imageRepository, proxy, patchesOf(/^kubeproxydaemonset$/)),
+    ...Object.fromEntries(controllerInputs(node).map(({ key, inputs }) => [key, digest(...inputs)])),
   }
 }

@@ -33,6 +33,9 @@ export interface NodeState {
   /** Hashes of the inputs of kubeadm's addons. 0.7.0 and earlier do not record them. */
   readonly dns_addon: string
   readonly proxy_addon: string
+  /** Hashes of the inputs of the controllers. 0.9.0 and earlier do not record them. */
+  readonly controller_manager?: string
+  readonly scheduler?: string
 }
 
 export interface KubeadmFacts extends Installed {
@@ -113,6 +116,7 @@ export interface ClusterDocument {
   }
   readonly apiServer: Component
   readonly controllerManager?: Component
+  readonly scheduler?: Component
   readonly etcd?: { readonly local?: LocalEtcd; readonly external?: unknown }
   readonly dns?: { readonly disabled?: boolean }
   readonly proxy?: { readonly disabled?: boolean }

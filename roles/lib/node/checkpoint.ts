@@ -16,3 +16,24 @@ export const runtimeFiles = (distribution: string): Readonly<Record<string, stri
   containerd: '/etc/containerd/config.toml',
   crio: `/etc/crio/crio.conf.d/99-tsplay-${distribution}.conf`,
 })
+
+/**
+ * Shell functions for checkpoints. `content PATH` prints a digest of a file, or of all files in a directory.
+ * `digest ROOT` prints one of all paths of the checkpoint `$dir` below ROOT. `discard` deletes `$dir` in one step.
+ */
+export const checkpointFunctions = `# shellcheck disable=SC2317 # no script needs all of them
+{
+content() {
+  if [ -d "$1" ]; then (cd "$1" && find . -type f -exec sha256sum {} + | sort)
+  elif [ -e "$1" ]; then sha256sum <"$1"
+  fi
+}
+digest() {
+  while IFS= read -r each; do content "$1$each"; echo; done <"$dir/paths" | sha256sum
+}
+discard() {
+  [ ! -e "$dir" ] || mv "$dir" "$dir.new"
+  rm -rf "$dir.new"
+}
+}
+`

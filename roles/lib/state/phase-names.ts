@@ -16,7 +16,14 @@ type SharedPhase = 'reboot' | `restore-${'stop' | 'restore' | 'start'}`
 
 /** These phases are planned and printed, but their plays find their hosts in another way. */
 type PlannedOnly =
-  'check' | `check-${'nodes' | 'dns'}` | 'etcd-members' | 'leave' | 'marks' | 'own' | 'stay' | 'wipe'
+  | 'check'
+  | `check-${'nodes' | 'dns' | 'controllers'}`
+  | 'etcd-members'
+  | 'leave'
+  | 'marks'
+  | 'own'
+  | 'stay'
+  | 'wipe'
 
 /** The phases of the shipped operations. A play whose `kube_phase` is not in the plan would run on no host. */
 export type PhaseName = K3sPhase | KubeadmPhase | SharedPhase | PlannedOnly

@@ -18,7 +18,14 @@ export interface HostProbe {
   /** The age of its process. Only systemd tells it. */
   readonly startedSecondsAgo?: number
   /** The recent errors of the service, and their cause if it is known. */
-  readonly log: { readonly cause: string | null; readonly errors: readonly string[] }
+  readonly log: {
+    readonly cause: string | null
+    readonly errors: readonly string[]
+    /** Set if the service has ended twice with the same error. */
+    readonly crashing?: boolean
+    /** Set if any crash of a server would also lead to this cause. */
+    readonly indirect?: boolean
+  }
   /** The static pods of the control plane. `edited` compares a manifest with tsplay's copy. */
   readonly components: readonly {
     readonly name: string
@@ -30,7 +37,8 @@ export interface HostProbe {
   readonly etcd: MemberStatus | null
   /** Set if an unfinished restore has begun to replace the data of this host. */
   readonly restoring?: boolean
-  /** The distribution adds these two. */
+  /** The distribution adds the rest. */
+  readonly hasUnprovenControllers?: boolean
   readonly emptyToken?: EmptyToken
   readonly hasStalledCache?: boolean
 }

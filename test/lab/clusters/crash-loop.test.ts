@@ -1,8 +1,7 @@
-import { readFileSync, writeFileSync } from 'node:fs'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
 import { stringify } from 'yaml'
-import { quote } from '../../../runner/expression/helpers/text.js'
 import { openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
 import { failures, play } from '../roles/play.js'
@@ -39,18 +38,4 @@ it('a crash loop is detected after a wait that ends before its timeout', async (
   }
   const played = await play(lab.inventoryPath, playbook, '-e', JSON.stringify(vars))
   expect(failures(played)).toContain('crashing.service ends after each start')
-})
-
-it.each([
-  ['sleep 60', ''],
-  ['sleep 2', 'ended'],
-  ['true', 'ended'],
-])('a unit that runs %j, and is restarted at once, is reported as %j', async (command, expected) => {
-  const script = readFileSync('roles/k3s_service/files/keeps-running.sh', 'utf8')
-  const { stdout } = await lab.exec(
-    'agent-1',
-    `sudo systemd-run --quiet --collect --unit lasting -p Restart=always ${command}
-    sh -c ${quote(script)} sh lasting 4; sudo systemctl stop lasting`,
-  )
-  expect(stdout.trim()).toBe(expected)
 })

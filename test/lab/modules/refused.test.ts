@@ -165,7 +165,7 @@ const unlisted: Readonly<Record<string, string>> = {
   ...exempt('refuses nothing but wrong arguments, which are found before the run', [
     ...['apt_repository', 'deb822_repository', 'yum_repository', 'debconf', 'dpkg_selections', 'hostname'],
     ...['known_hosts', 'nftables', 'host_lock', 'reboot', 'synchronize', 'htpasswd', 'kube_checkpoint'],
-    'kube_first_configs',
+    ...['kube_first_configs', 'kube_unproven'],
   ]),
   ...exempt('warns instead of failing, because kubectl for the login user is optional', [
     'k3s_user_kubeconfig',
@@ -175,7 +175,7 @@ const unlisted: Readonly<Record<string, string>> = {
     'k3s_bucket_download',
   ]),
   ...exempt('only reads, and tells what is there', [
-    ...['kube_lost_nodes', 'k3s_token_info'],
+    ...['kube_lost_nodes', 'k3s_token_info', 'kube_unproven_info'],
     ...['kube_schedule_state', 'kube_server_backups', 'kube_silent_nodes', 'kube_former_servers'],
     ...['inspect', 'k3s_file_state', 'kube_held_pods', 'k3s_key_check', 'kube_installation'],
     ...[

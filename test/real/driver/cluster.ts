@@ -201,6 +201,13 @@ export class Cluster {
     content: RegExp,
     ...words: string[]
   ): Promise<void> {
+    await this.killWhen(playbook, () => content.test(this.read(host, file)), ...words)
+    if (isKubeadm(this))
+      await this.sh(host, "timeout 60 sh -c 'until pkill -9 -x kubeadm; do sleep 0.2; done'")
+  }
+
+  /** Starts a playbook, and kills it as soon as the condition holds. */
+  async killWhen(playbook: string, isDue: () => boolean, ...words: string[]): Promise<void> {
     const child = spawn(process.execPath, [this.build.program, ...this.argumentsOf(playbook, words)], {
       cwd: this.build.root,
       stdio: ['ignore', 'pipe', 'ignore'],
@@ -208,7 +215,7 @@ export class Cluster {
     const output: Buffer[] = []
     child.stdout.on('data', (chunk) => output.push(chunk))
     const ended = once(child, 'close')
-    await waitFor(() => child.exitCode !== null || content.test(this.read(host, file)), 900_000)
+    await waitFor(() => child.exitCode !== null || isDue(), 900_000)
     child.kill('SIGKILL')
     await ended
     logRun(this.dir, [playbook], Buffer.concat(output).toString(), 'killed')
@@ -217,8 +224,6 @@ export class Cluster {
       'SIGKILL',
       `${playbook} ended early:\n${Buffer.concat(output).subarray(-3000)}`,
     )
-    if (isKubeadm(this))
-      await this.sh(host, "timeout 60 sh -c 'until pkill -9 -x kubeadm; do sleep 0.2; done'")
   }
 
   addressOf(host: string): string {

@@ -61,7 +61,9 @@ export const steps: Readonly<Record<string, (cluster: ExampleCluster) => Promise
 
 /** The steps that check the canaries themselves, or leave no whole cluster. */
 const withoutCanaries =
-  'authorities reset plugin applyServer earlierServer earlierAgent cutAgent withoutAgent random'.split(' ')
+  'authorities newBadController reset plugin applyServer earlierServer earlierAgent cutAgent withoutAgent random'.split(
+    ' ',
+  )
 
 /** Checks that the canary Secret and Deployment still work after a step. */
 export async function checkAfter(cluster: ExampleCluster, step: string): Promise<void> {

@@ -66,7 +66,7 @@ interface Outline {
 
 /** The steps that leave the canaries as they are, check them themselves, or leave no whole cluster. */
 const withoutCanaries =
-  'authorities person prepare shards check again plan verify verifyInTerminal packets wrongBackups storedBackup safeDefaults backup reset etcdReset resetWithoutApi release cutAgent withoutAgent random'.split(
+  'authorities newBadController person prepare shards check again plan verify verifyInTerminal packets wrongBackups storedBackup safeDefaults backup reset etcdReset resetWithoutApi release cutAgent withoutAgent random'.split(
     ' ',
   )
 const ClusterOfRun = options.plans ? PlannedCluster : Cluster
@@ -120,7 +120,7 @@ export const kubeadmScenarios = {
   'kubeadm-single': scenarioOf({
     servers: 1,
     steps:
-      'create abandoned addons secrets certificates driver reboot badFlags api-down backup restore move plainBackup',
+      'newBadController create abandoned addons secrets certificates driver reboot badFlags badController killedController goodController api-down backup restore move plainBackup',
   }),
   'kubeadm-in-use': scenarioOf({
     servers: 1,
@@ -173,7 +173,7 @@ export const kubeadmScenarios = {
   'kubeadm-ha': scenarioOf({
     servers: 3,
     steps:
-      'check killed again check failover lostQuorum upgrade settings badFlags damagedMember deadApi replace backup restore hungKubelet shrink reset',
+      'check killed again check failover lostQuorum upgrade settings badFlags badController goodController damagedMember deadApi replace backup restore hungKubelet shrink reset',
   }),
   'kubeadm-earlier': scenarioOf({
     servers: 3,

@@ -42,13 +42,10 @@ export async function badValues(cluster: Cluster): Promise<void> {
   const former = cluster.vars.extra_server_args
   for (const [argument, cause] of [
     ['kube-proxy-arg=proxy-mode=nftable', 'ends after each start'],
-    [
-      'kube-controller-manager-arg=cluster-signing-kubelet-client-key-file=/missing',
-      'ends soon after its start',
-    ],
+    ['kube-controller-manager-arg=cluster-signing-kubelet-client-key-file=/missing', 'the controllers crash'],
   ] as const) {
     cluster.set({ extra_server_args: `${former ?? ''} --${argument}` })
-    assert.match(await cluster.failsWith(['node-failed', cause], 'cluster'), /the node works again/)
+    assert.match(await cluster.failsWith(['node-failed', cause], 'cluster'), /the (node|API) works again/)
     cluster.set({ extra_server_args: former })
     await eventually(() => cluster.play('status', 'strict=true'))
   }

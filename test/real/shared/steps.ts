@@ -13,6 +13,7 @@ import {
   spaceAlarm,
   stoppedRuntime,
 } from './broken.js'
+import { badController, goodController, killedController, newBadController } from './controllers.js'
 import { bareCluster, rebuild, rejoinPool, rejoinServers, resetNodes, scaledPool } from './daily-uses.js'
 import { damagedMember, deadApi } from './dead-api.js'
 import { dns, dnsKept } from './dns.js'
@@ -54,6 +55,7 @@ export const sharedSteps = {
   lostWorkload,
   badFlags,
   badValues,
+  ...{ newBadController, badController, killedController, goodController },
   deadApi,
   damagedMember,
   fullDisk,

@@ -27,6 +27,8 @@ const testedElsewhere: Readonly<Record<string, readonly [why: string, test: stri
   kube_installation: ['the paths of a node', 'test/lab/modules/installation.test.ts'],
   k3s_user_kubeconfig: ['the home of a user', 'test/lab/modules/installation.test.ts'],
   kube_checkpoint: ['a change between two runs', 'test/unit/roles/machines/node-files.test.ts'],
+  kube_unproven: ['a change between two runs', 'test/unit/roles/machines/node-files.test.ts'],
+  kube_unproven_info: ['a change between two runs', 'test/unit/roles/machines/node-files.test.ts'],
   kube_defragment: ['etcd', 'test/unit/roles/status/modules.test.ts'],
   kube_evidence: ['a node', 'test/unit/roles/status/modules.test.ts'],
   kube_probe: ['a node', 'test/unit/roles/status/modules.test.ts'],

@@ -26,6 +26,7 @@ k3s_fixed_files:
 k3s_files_record: <%= k3s_config_dir %>/.tsplay-files
 k3s_extra_files: >-
   <%= Object.entries(k3s_files).map(([name, content]) => ({ src: 'file.ejs', dest: `${k3s_files_dir}/${name}`, mode: '0600', read: true, content })) %>
+k3s_dropped_files: "<%= k3s_keeps_files ? [] : facts.k3s.files.filter(name => !Object.hasOwn(k3s_files, name)).map(name => `${k3s_files_dir}/${name}`) %>"
 k3s_secret_templates: [environment.ejs, file.ejs]
 k3s_service_files: <%= [...k3s_fixed_files.filter(file => file.used), ...k3s_extra_files] %>
 

@@ -1,5 +1,6 @@
 import { commandText } from 'tsplay/kit'
 import type { Text } from '../../cluster/types.js'
+import type { Controller } from '../../node/controllers.js'
 import { managers, policyAdvice } from '../../node/manager-policies.js'
 import type { Installation } from '../../ownership/k3s/read.js'
 import { type Effective, listOf } from '../../ownership/k3s/settings.js'
@@ -7,6 +8,7 @@ import type { Change, Setting } from '../../state/request.js'
 import { settingChanges, showValue } from '../installation-changes.js'
 import { mustMatch } from '../upgrade/matching-settings.js'
 import { rollbackProblem } from '../upgrade/rollback.js'
+import { affectedControllers } from './controllers.js'
 
 /** The result of the module k3s_service_state. */
 interface ServiceState {
@@ -208,4 +210,23 @@ function restartNote(
   if (runtime === 'pods') return 'container runtime or cgroup driver'
   if (hasSettings) return null
   return unregistered ? 'the cluster has no such node' : 'its files differ from those at its last start'
+}
+
+/**
+ * Returns the controllers that the change of a server can make crash.
+ * @param deleted the paths of the files that leave `k3s_files`
+ */
+export function controllersOf(
+  { actual, service, files }: Found,
+  { settings: planned, etcd }: Wanted,
+  { start, change }: Due,
+  deleted: readonly string[],
+): Controller[] {
+  if (start === null) return []
+  const { settings } = planned ?? actual
+  const changed = [...(change.settings ?? []).map(({ name }) => name), ...deleted]
+  // The host roles write their files before the turn. Without one of them, nobody knows which file differs from the loaded ones.
+  const isEdited = service.outdated && !files.some((path) => /registries|containerd|runtime/.test(path))
+  const isOpen = isEdited || ['create', 'join'].includes(change.action) || changed.includes('release')
+  return affectedControllers(settings, changed, isOpen, etcd || Boolean(settings['datastore-endpoint']))
 }

@@ -1,5 +1,6 @@
 import { commandText } from 'tsplay/kit'
 import { damagedDatastore, isDamage } from '../../cluster/datastore/damage.js'
+import { failedControllers, isControllerCrash } from '../../node/controllers.js'
 import { tokenCopies } from '../../ownership/k3s/empty-token.js'
 
 /** A known k3s failure and its remedy. */
@@ -17,6 +18,22 @@ const noAnswer: KnownFailure = {
   transient: 'maybe',
   explanation:
     'no server is reachable at the address of the cluster: check that a server runs, and that no firewall blocks this host',
+}
+
+const busyCluster: KnownFailure = {
+  pattern: 'too many learner|unhealthy cluster|etcd cluster',
+  explanation: 'another server is joining or down: wait for it, or repair it first',
+  transient: true,
+}
+
+/** Whether a cause is also what a server logs after any crash: its own, or that of another server. */
+export const isIndirect = (cause: string | null): boolean =>
+  [noAnswer, busyCluster].some(({ explanation }) => explanation === cause)
+
+const wrongController: KnownFailure = {
+  pattern: failedControllers,
+  explanation:
+    'a controller cannot start: check kube-controller-manager-arg, kube-cloud-controller-manager-arg, and the files that they name',
 }
 
 /** k3s logs this each second at the level info, and waits forever. */
@@ -137,11 +154,7 @@ const knownFailures = (): readonly KnownFailure[] => [
       'the kernel has no memory controller; on a Raspberry Pi add cgroup_memory=1 cgroup_enable=memory to cmdline.txt and reboot',
   },
   { pattern: '[Ee]xec format error', explanation: 'the binary is for another CPU architecture' },
-  {
-    pattern: 'too many learner|unhealthy cluster|etcd cluster',
-    explanation: 'another server is joining or down: wait for it, or repair it first',
-    transient: true,
-  },
+  busyCluster,
   noAnswer,
 ]
 
@@ -159,7 +172,7 @@ export const logPatterns = {
    */
   errors: `level=(error|fatal|panic)|^[EF][0-9]{4} |"level":"(error|fatal|panic)"|server is not ready:|critical configuration mismatched|Incorrect Usage|Failed to execute|^(panic|fatal error):|${missingCri}`,
   /** The errors with which k3s exits. */
-  fatal: 'level=fatal|"level":"fatal"|Shutdown request received',
+  fatal: `level=fatal|"level":"fatal"|Shutdown request received|${failedControllers}`,
   /** Permanent errors that k3s would retry forever. */
   final: `${failedAttempt}(Node password rejected|${otherCa})|${missingCri}`,
   /** A refusal of the token. It is permanent too, unless the token is so new that a server does not know it yet. */
@@ -200,12 +213,17 @@ const isFatal = (line: string): boolean => new RegExp(logPatterns.fatal).test(li
 const mayPass = (line: string): boolean =>
   isConsequence(line) || new RegExp(`${logPatterns.passing}|${patternFor('maybe')}`).test(line)
 
+/** The time, the process and the source file in a line of Kubernetes. */
+const klogHeader = /^[EF]\d{4} [^\]]*\] /
+
 /** Whether k3s has ended twice with a permanent error, or with the same unknown one. A single one may be from the process before a restart. */
 export function isCrashing(lines: readonly string[]): boolean {
   const { lasting = [], others = [] } = Object.groupBy(lines.filter(isFatal), (line) =>
     new RegExp(logPatterns.lasting).test(line) ? 'lasting' : 'others',
   )
-  const unknown = others.filter((line) => !mayPass(line)).map(formatLogLine)
+  const unknown = others
+    .filter((line) => !mayPass(line))
+    .map((line) => formatLogLine(line).replace(klogHeader, ''))
   return lasting.length >= 2 || new Set(unknown).size < unknown.length
 }
 
@@ -222,8 +240,10 @@ export function explainFailure(lines: readonly string[]): Explanation {
   const ofOthers = findKnownFailure(others)
   // Every crash of a server also causes connection errors.
   const isOwnCrash = fatal !== undefined && !isConsequence(fatal) && ofOthers === noAnswer
-  const cause =
-    (fatal === undefined ? undefined : findKnownFailure([fatal])) ?? (isOwnCrash ? undefined : ofOthers)
+  // The other errors say nothing about a component that has named its own.
+  const ofComponent = new RegExp(failedControllers).test(fatal ?? '') ? wrongController : undefined
+  const fallback = isControllerCrash(fatal ?? '') ? ofComponent : isOwnCrash ? undefined : ofOthers
+  const cause = (fatal === undefined ? undefined : findKnownFailure([fatal])) ?? fallback
   const causes = errors.filter((line) => !isConsequence(line))
   const shown = [...new Set((causes.length > 0 ? causes : errors).map(formatLogLine))].slice(-5)
   // In a crash loop, the next start logs more errors after the decisive one.

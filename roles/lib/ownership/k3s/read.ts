@@ -4,6 +4,7 @@ import { type HostFiles, readHostFiles } from '../../cluster/host-files.js'
 import { formerCasFile, type Identity, readIdentity } from '../../cluster/identity.js'
 import { nodeNameIn } from '../../cluster/node-name.js'
 import type { Installed, Settings, Text } from '../../cluster/types.js'
+import { unprovenFact } from '../../cluster/unproven.js'
 import { flagsOf } from './flags.js'
 import { configDir, defaultConfigFile, defaultDataDir, registrationFile } from './script.js'
 import { maskEnvironment, maskOf, maskSecrets } from './secrets.js'
@@ -184,6 +185,7 @@ export function installationOf(host: HostFiles): Installation {
     prepared: values('exists').some((path) => /\/\.tsplay-(host|reset)$/.test(path)),
     ...(values('exists').includes(`${configDir}/.tsplay-restore`) && { restoring: true }),
     ...(unfinished.length > 0 && { unfinished }),
+    ...unprovenFact(values('exists')),
     ...(service?.role === 'server' &&
       values('empty').includes(tokenFile) && {
         empty_token: { file: tokenFile, fatal: !settings.token && !settings['token-file'] },

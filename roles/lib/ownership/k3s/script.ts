@@ -1,5 +1,6 @@
 import { printFile } from '../../cluster/host-files.js'
 import { formerCasFile } from '../../cluster/identity.js'
+import { unprovenRecord } from '../../cluster/unproven.js'
 import { markNames } from './unfinished.js'
 
 export const configDir = '/etc/rancher/k3s'
@@ -87,7 +88,8 @@ $(printf '%s\\n' "$text" | paths_after '--config|K3S_CONFIG_FILE|[ \\t"\\47]-c' 
 fi
 print_data ${defaultDataDir}
 for part in registries.yaml ${formerCasFile}; do print_file "${configDir}/$part"; done
-for part in ${configDir}/files/* ${configDir}/.tsplay-host ${configDir}/.tsplay-restore ${configDir}/tsplay-backup /etc/rancher/.tsplay-reset; do
+for part in ${configDir}/files/* ${configDir}/.tsplay-host ${configDir}/.tsplay-restore ${configDir}/tsplay-backup \\
+  ${configDir}/${unprovenRecord} ${configDir}/${unprovenRecord}/standby /etc/rancher/.tsplay-reset; do
   [ ! -e "$part" ] || printf 'exists %s\\n' "$part"
 done
 for part in ${markNames('config')}; do [ ! -e "${configDir}/$part" ] || echo "exists ${configDir}/$part"; done

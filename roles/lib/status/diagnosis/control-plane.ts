@@ -34,17 +34,17 @@ export function spaceAlarm(state: Case): Diagnosis[] {
 const correctSettings = (state: Case): Step =>
   playbook(state, 'If the error names a setting, correct it in the inventory, and apply it', 'cluster')
 
-function serviceCrash(state: Case, { host, unit, service, apiError, probe }: Patient): Diagnosis[] {
+function serviceCrash(state: Case, { host, server, unit, service, apiError, probe }: Patient): Diagnosis[] {
   const { restarts, log } = probe
-  // Between two crashes, k3s is active for some seconds.
+  // Between two crashes, k3s is active for some seconds. Its API may even answer, until its controllers start.
+  const isSilent = apiError !== null && host !== state.answered
+  const hasJustCrashed = log.crashing === true && (probe.startedSecondsAgo ?? 0) < state.timeout / 2
   const crashes =
     service === 'activating' ||
-    (unit !== 'kubelet' &&
-      service === 'active' &&
-      restarts > 0 &&
-      apiError !== null &&
-      host !== state.answered)
+    (unit !== 'kubelet' && service === 'active' && restarts > 0 && (isSilent || hasJustCrashed))
   if (!crashes) return []
+  // Blocked ports and missing members have their own diagnoses, from better evidence than the log of a server that restarts.
+  const cause = server && restarts > 0 && log.indirect ? null : log.cause
   return [
     {
       cause: 'crash',
@@ -53,7 +53,7 @@ function serviceCrash(state: Case, { host, unit, service, apiError, probe }: Pat
       evidence: [
         `the service is ${service}, after ${restarts} restarts`,
         ...log.errors.slice(-2),
-        ...(log.cause !== null ? [`likely: ${log.cause}`] : []),
+        ...(cause !== null ? [`likely: ${cause}`] : []),
       ],
       steps: [correctSettings(state)],
       otherwise: [onHosts('Read the log', [host], `journalctl -u ${unit} -n 100`)],
@@ -93,6 +93,22 @@ function podCrash(state: Case, { host, service, probe }: Patient): Diagnosis[] {
 
 export const crashes = (state: Case): Diagnosis[] =>
   state.hosts.flatMap((patient) => [...serviceCrash(state, patient), ...podCrash(state, patient)])
+
+/** Names a change of servers whose run has ended before the controllers had proved it. */
+export function unprovenControllers(state: Case): Diagnosis[] {
+  const hosts = namesOf(state.hosts.filter(({ probe }) => probe.hasUnprovenControllers))
+  if (hosts.length === 0) return []
+  return [
+    {
+      cause: 'unfinished',
+      hosts,
+      summary: 'the change of the controllers is unfinished',
+      evidence: [`a run has changed ${hostList(hosts)}, and has not seen the controllers run there`],
+      steps: [playbook(state, 'Wait for them, or roll the servers back after a crash', 'cluster')],
+      otherwise: [],
+    },
+  ]
+}
 
 /** Whether the service began its first start a short time ago, and has not finished it. */
 export function isStarting({ timeout }: Case, { service, node, apiError, probe }: Patient): boolean {

@@ -1,5 +1,13 @@
 import { addresses } from './address.js'
-import { crashes, isStarting, silentApi, spaceAlarm, starting, stopped } from './control-plane.js'
+import {
+  crashes,
+  isStarting,
+  silentApi,
+  spaceAlarm,
+  starting,
+  stopped,
+  unprovenControllers,
+} from './control-plane.js'
 import { damagedDatastores, needsRestore } from './datastore.js'
 import { cordons, releases, skippedNodes } from './drift.js'
 import { certificates, clock, disks, runtimes } from './host.js'
@@ -76,6 +84,7 @@ export function diagnose(state: Case): Diagnosis[] {
     ...(explainsOutage ? [] : silentApi(state)),
     ...unreachableHosts(state),
     ...(restore.length > 0 ? [] : [...unfinishedOperations(state), ...unlistedNodes(state), ...misplaced]),
+    ...(restore.length > 0 ? [] : unprovenControllers(state)),
     ...stalledCaches(state),
     ...skippedNodes(state),
     ...(moved.length > 0 ? [] : deadServers(state)),

@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest'
-import { k3sWatchSeconds } from '../../../../roles/k3s_service/functions/watch.js'
 import { explainFailure, isCrashing, logPatterns } from '../../../../roles/lib/k3s/service/failures.js'
 
 const line = (level: string, message: string) =>
@@ -169,19 +168,6 @@ it.each([
   expect(isCrashing(lines)).toBe(expected)
 })
 
-it.each([
-  [['a'], { 'kube-controller-manager-arg': ['b'] }, false, 10],
-  [['a'], { 'kube-cloud-controller-arg': ['b'] }, true, 30],
-  [['a'], { 'kubelet-arg': ['b'] }, false, 0],
-  [['b'], { 'kube-controller-manager-arg': ['b'] }, false, 0],
-  [['a', 'b', 'c'], { 'kube-controller-manager-arg': ['b'] }, true, 0],
-])(
-  'with the servers %j, %j and an election (%s), host a is watched for %d s',
-  (servers, settings, elects, seconds) => {
-    expect(k3sWatchSeconds('a', servers, settings, elects)).toBe(seconds)
-  },
-)
-
 it('exits with a transient error are no crash loop', () => {
   const exit = (reason: string) => `level=error msg="Shutdown request received: ${reason}"`
   const [permanent, transient] = [exit('kubelet exited: unknown flag: --a'), exit('connection refused')]
@@ -201,4 +187,13 @@ it.each([
     (attempt) => `level=error msg="attempt ${attempt}: connection refused"`,
   )
   expect(explainFailure([fatal, ...later])).toEqual({ cause, errors: [...later.slice(2), fatal] })
+})
+
+it('blames controllers that cannot start, and not the errors that their crash causes', () => {
+  const crash = (pid: number) =>
+    `E0109 16:29:5${pid}.057319 ${pid} controllermanager.go:250] "Error starting controllers" err="open /missing: no such file or directory"`
+  const effects = [line('error', 'connection refused'), line('error', 'too many learner members in cluster')]
+  const { cause, errors } = explainFailure([crash(1), ...effects])
+  expect([cause, errors.at(-1)]).toEqual([expect.stringMatching(/^a controller cannot start/), crash(1)])
+  expect([isCrashing([crash(1)]), isCrashing([crash(1), crash(2)])]).toEqual([false, true])
 })

@@ -96,6 +96,59 @@ describe.each(shellNames)('under %s', (shell) => {
     ])
   })
 
+  describe('kube_unproven', () => {
+    const controllers = [{ name: 'kube-scheduler', lease: null }]
+    const record = (args: object) => run('kube_unproven', { dir, ...args })
+    const look = async () => (await run('kube_unproven_info', { dir, unit: 'kubelet' })).look
+    const turn = async (content: string, reversible = true) => {
+      await save(read('a b'))
+      await record({ state: 'begun', controllers, reversible })
+      writeFileSync(at('a b'), content)
+      await record({ state: 'changed' })
+      await checkpoint({ state: 'absent' })
+    }
+    const restore = () => checkpoint({ part: 'controllers', state: 'restored' })
+    beforeEach(() => writeFileSync(at('a b'), 'proven'))
+
+    it('keeps the last proven files through several turns', async () => {
+      await turn('first')
+      await turn('second')
+      expect(await look()).toMatchObject({ controllers, canRestore: true, isStandby: false })
+      expect([(await restore()).mark, read('a b')]).toEqual(['proven', 'proven'])
+    })
+
+    it('never leads back past a change that cannot be undone', async () => {
+      await turn('first')
+      await turn('encrypted', false)
+      expect(await look()).toMatchObject({ controllers, canRestore: false })
+    })
+
+    it('never leads back past the change of another command', async () => {
+      await turn('first')
+      writeFileSync(at('a b'), 'new token')
+      expect(await look()).toMatchObject({ canRestore: false })
+      await turn('second')
+      await restore()
+      expect(read('a b')).toBe('new token')
+    })
+
+    it('is deleted by the rollback of its only turn', async () => {
+      await save('proven')
+      await record({ state: 'begun', controllers, reversible: true })
+      await record({ state: 'undone' })
+      expect(await look()).toMatchObject({ controllers: [] })
+    })
+
+    it('remembers a standby and a crash until the next turn', async () => {
+      await turn('first')
+      await record({ state: 'standby' })
+      await record({ state: 'crashed', error: 'its error' })
+      expect(await look()).toMatchObject({ isStandby: true, crash: 'its error' })
+      await turn('second')
+      expect(await look()).toMatchObject({ isStandby: false, crash: null })
+    })
+  })
+
   it('kube_manifest_file returns names, and no content', async () => {
     writeFileSync(
       at('m.yaml'),

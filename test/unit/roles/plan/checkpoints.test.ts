@@ -53,6 +53,12 @@ it.each([
 it('an unfinished change of the control plane has no mark, and a finished one has its state', () => {
   expect(kubeadmCheckpoint('control-plane', { etcd: 'e' }, change).mark).toBeNull()
   const { mark, paths } = kubeadmCheckpoint('control-plane', { control_plane: 'c', etcd: 'e' }, change)
-  expect(JSON.parse(mark!)).toEqual({ control_plane: 'c', etcd: 'e', mounted: null })
+  expect(JSON.parse(mark!)).toEqual({
+    control_plane: 'c',
+    etcd: 'e',
+    mounted: null,
+    controller_manager: null,
+    scheduler: null,
+  })
   expect(paths).toContain('/etc/kubernetes/pki/apiserver.key')
 })

@@ -113,6 +113,30 @@ describe.each(['k3s', 'kubeadm'] as const)('%s', (distribution) => {
   })
 })
 
+describe('controllers that crash', () => {
+  const log = { cause: null, errors: ['Error starting controllers'], crashing: true }
+
+  it('are found between two crashes, although the API answers', () => {
+    expect(causes({ s1: { probe: { log, restarts: 2, startedSecondsAgo: 1 } } })).toEqual(['crash'])
+  })
+
+  it('are not found in the log of a server that works again', () => {
+    expect(causes({ s1: { probe: { log, restarts: 0, startedSecondsAgo: 1 } } })).toEqual([])
+    expect(causes({ s1: { probe: { log, restarts: 2, startedSecondsAgo: 200 } } })).toEqual([])
+  })
+
+  it('are not blamed on a firewall', () => {
+    const refused = { ...explainFailure(['level=error msg="connection refused"']), indirect: true }
+    const [found] = diagnosed({ s2: { ...crashing, probe: { restarts: 4, log: refused } } })
+    expect([found!.cause, found!.evidence.join()]).toEqual(['crash', expect.not.stringContaining('firewall')])
+  })
+
+  it('may be ahead while their change is unproven', () => {
+    const [found, ...others] = diagnosed({ s2: { probe: { hasUnprovenControllers: true } } })
+    expect([found!.cause, commands(found!.steps), others]).toEqual(['unfinished', ['cluster.yaml'], []])
+  })
+})
+
 describe('a damaged datastore', () => {
   const error = 'failed to open database: invalid database'
   const ofK3s = { ...crashing, probe: { etcd: null, log: explainFailure([`level=fatal ${error}`]) } }

@@ -1,3 +1,4 @@
+import { withRenewal } from '../controllers/election.js'
 import { driverAnnotation } from '../node/nodeObject.js'
 import { Conflict, Unavailable } from '../store/kv.js'
 import type { Store } from '../store/store.js'
@@ -110,13 +111,14 @@ async function get(store: Store, { resource, namespace, name, sub }: Target, url
     if (object === undefined) throw notFound(resource, name)
     if (sub !== undefined && url.pathname.endsWith('/proxy/configz'))
       return { kubeletconfig: { cgroupDriver: object.metadata.annotations?.[driverAnnotation] } }
-    return object
+    return withRenewal(object)
   }
   const labels = url.searchParams.get('labelSelector')
   const fields = url.searchParams.get('fieldSelector')
   const items = listObjects(kv, resource, namespace)
     .filter((item) => labels === null || matchesLabels(item.metadata.labels ?? {}, labels))
     .filter((item) => fields === null || matchesFields(item, fields))
+    .map(withRenewal)
   const { apiVersion, kind } = resource
   return { apiVersion, kind: `${kind}List`, metadata: { resourceVersion: String(kv.rev) }, items }
 }

@@ -3,6 +3,7 @@ import { knobs } from '../core/faults.js'
 import { log, reason } from '../core/log.js'
 import { Conflict, Unavailable } from '../store/kv.js'
 import { reconcileCharts } from './charts.js'
+import { leadControllers } from './election.js'
 import { reconcileNodeLifecycle } from './lifecycle.js'
 import { deployManifests } from './manifests.js'
 import { reconcileMembers } from './members.js'
@@ -38,6 +39,7 @@ export function startControllers(context: ServerContext): () => void {
   const stops = [
     startLoop(context, true, reconcileRoles, 500),
     startLoop(context, true, deployManifests, knobs().manifestsMs),
+    startLoop(context, false, leadControllers, 2000),
     ...[reconcileNodeLifecycle, reconcileMembers, reconcileWorkloads, reconcileCharts, schedule].map((run) =>
       startLoop(context, false, run, intervalMs),
     ),
