@@ -19,9 +19,10 @@
   when: "!k3s_keeps_files"
 
 # An argument may still name such a file. Its loss must show while the change can be undone.
+# The checkpoint also has the record of these files, so that must not change after the turn.
 - name: Delete the files that left k3s_files
   include_tasks: files.yaml
-  when: k3s_dropped_files.length > 0 && kube_is_server
+  when: kube_is_server && !k3s_keeps_files && Object.keys(k3s_files).length + facts.k3s.files.length > 0
 
 # config.yaml comes first: without data and without `server`, k3s would create a cluster.
 - name: Give up the data of a removed member

@@ -1,5 +1,6 @@
 import { pure } from 'tsplay'
 import { hostList } from 'tsplay/kit'
+import type { Results as Survey } from 'tsplay/roles/kube_cluster/interface.js'
 import type { OwnFacts } from 'tsplay/roles/kube_common/interface.js'
 import type { Hosts, HostVars, Installed } from 'tsplay/roles/lib/cluster/types.js'
 import { type Look, type Proof, proofAfter } from 'tsplay/roles/lib/node/proof.js'
@@ -7,15 +8,22 @@ import type { Batch, Turn } from 'tsplay/roles/lib/plan/turns.js'
 import type { Results } from '../interface.js'
 
 type Servers = HostVars<
-  OwnFacts<Partial<Record<'k3s' | 'kubeadm', Installed>>> & Partial<Pick<Results, 'kube_awaits_proof'>>
+  OwnFacts<Partial<Record<'k3s' | 'kubeadm', Installed>>> &
+    Partial<Pick<Results, 'kube_awaits_proof'>> &
+    Partial<Pick<Survey, 'kube_cluster_info'>>
 >
 
 /** Returns the servers of this run whose changed controllers have not run yet, by this run or by an earlier one. */
 export const kubeUnprovenServers = pure(
   (servers: Hosts, hostvars: Servers): Hosts =>
     servers.filter((host) => {
-      const { kube_awaits_proof: ofThisRun, kube_own_facts: facts } = hostvars[host]!
-      return ofThisRun ?? (facts?.k3s?.unproven || facts?.kubeadm?.unproven)
+      const {
+        kube_awaits_proof: ofThisRun,
+        kube_own_facts: facts,
+        kube_cluster_info: answer,
+      } = hostvars[host]!
+      // A server that --limit excludes has facts too, but no answer of its own.
+      return ofThisRun ?? (answer && (facts?.k3s?.unproven || facts?.kubeadm?.unproven))
     }),
 )
 

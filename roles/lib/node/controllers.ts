@@ -30,7 +30,7 @@ export const lastWords = `${failedControllers}|level=fatal|Shutdown request rece
 
 /** Matches the ends that follow from a restart, or from an outage of the API. */
 const followsOutage =
-  /leader ?election lost|without leader elect|context canceled|exited: <nil>|connection (refused|reset)|time(d )?out|deadline exceeded|EOF|is forbidden|etcdserver:|apiserver not ready|unable to handle the request/i
+  /leader ?election lost|without leader elect|context canceled|exited: <nil>|connection (refused|reset)|timed out|(i\/o|handshake) timeout|timeout exceeded|deadline exceeded|EOF|is forbidden|etcdserver:|apiserver not ready|unable to handle the request/i
 
 /** Whether a component has ended with this line for a reason of its own. */
 export const isControllerCrash = (line: string): boolean =>

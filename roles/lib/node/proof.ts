@@ -41,6 +41,8 @@ export interface Proof {
   readonly began: number
   /** Since when the API has answered, and no process has changed. */
   readonly steadySince: number | null
+  /** The leases that were seen renewed. A holder with a long `leader-elect-retry-period` does not do so in every look. */
+  readonly renewed: readonly string[]
   /** The processes of each host so far. */
   readonly seen: Readonly<Record<string, readonly string[]>>
 }
@@ -64,11 +66,16 @@ function errorOf({ host, ends, crash }: Look, processes: readonly string[]): str
   return error === null ? [] : [`${host}: ${error}`]
 }
 
-function stateOf({ name, lease }: Controller, looks: readonly Look[], hasRun: boolean, limits: Limits) {
+function stateOf(
+  { name, lease }: Controller,
+  looks: readonly Look[],
+  { hasRun, renewed }: { hasRun: boolean; renewed: readonly string[] },
+  limits: Limits,
+) {
   if (lease === null) return hasRun ? 'proven' : 'waiting'
   const held = looks[0]!.leases?.[lease]
   // A holder that has just begun may be a changed server outside this run, which is about to crash.
-  if (!held?.isRenewed || held.heldSeconds < limits.lead) return 'waiting'
+  if (!held || !renewed.includes(lease) || held.heldSeconds < limits.lead) return 'waiting'
   const isChanged = ({ hostname, controllers }: Look) =>
     hostname.toLowerCase() === held.holder.toLowerCase() && controllers.some((each) => each.name === name)
   return looks.some(isChanged) ? 'proven' : 'standby'
@@ -92,12 +99,14 @@ export function proofAfter(earlier: Proof | null, looks: readonly Look[], limits
     )
   const steadySince = isSteady ? (earlier?.steadySince ?? time) : null
   const errors = [...new Set(changed.flatMap((look) => errorOf(look, seen[look.host]!)))]
-  const progress = { errors, began: earlier?.began ?? time, steadySince, seen }
+  const renewals = Object.entries(leases ?? {}).flatMap(([name, { isRenewed }]) => (isRenewed ? name : []))
+  const renewed = [...new Set([...(earlier?.renewed ?? []), ...renewals])]
+  const progress = { renewed, errors, began: earlier?.began ?? time, steadySince, seen }
   if (errors.length > 0) return { ...progress, verdict: 'crashed' }
 
   const hasRun = time - (steadySince ?? time) >= limits.run
   const states = changed.flatMap(({ controllers }) =>
-    controllers.map((controller) => stateOf(controller, looks, hasRun, limits)),
+    controllers.map((controller) => stateOf(controller, looks, { hasRun, renewed }, limits)),
   )
   if (!states.includes('waiting'))
     return { ...progress, verdict: states.includes('standby') ? 'standby' : 'proven' }

@@ -42,11 +42,12 @@ export async function badController(cluster: Cluster): Promise<void> {
   await expectRollback(cluster, setArgument(cluster, 'root-ca-file', '/missing'))
 }
 
-/** Kills the run once the last server has the wrong argument. Neither `status` nor the next run may take the change for good. */
+/** Kills the run once the first server has the wrong argument. Neither `status` nor the next run may take the change for good. */
 export async function killedController(cluster: Cluster): Promise<void> {
   const takeBack = setArgument(cluster, 'root-ca-file', '/missing')
-  await cluster.killWhen('cluster', () =>
-    cluster.servers.every((host) => cluster.read(host, `${recordOf(cluster)}/left`) !== ''),
+  await cluster.killWhen(
+    'cluster',
+    () => cluster.read(cluster.servers[0]!, `${recordOf(cluster)}/left`) !== '',
   )
   const status = await cluster.expectFailure('status', 'strict=true')
   assert.match(status, /the change of the controllers is unfinished/)

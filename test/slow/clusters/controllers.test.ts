@@ -67,7 +67,7 @@ it('a server that does not lead keeps its files, until all have the argument', a
   const vars = { k3s_files: { 'ca.crt': 'any' } }
   const inventory = inventoryWith('root-ca-file=/etc/rancher/k3s/files/ca.crt', servers, vars)
   const limited = await play(inventory, 'cluster', '--limit', follower)
-  expect([failures(limited), limited.output]).toEqual(['', expect.stringContaining('have not run yet')])
+  expect([failures(limited), limited.output.includes('have not run yet')]).toEqual(['', true])
   expect((await checkpoints()).filter(Boolean)).toEqual(['.tsplay-checkpoint-controllers'])
   expect(failures(await play(inventory, 'cluster'))).toBe('')
   await expectHealthy(inventory)

@@ -119,6 +119,13 @@ describe('the verdict', () => {
     expect(judged([lookAt('s1', first), lookAt('s2', second)]).verdict).toBe(verdict)
   })
 
+  it('needs to see one renewal, in any look', () => {
+    const rounds = [held({ heldSeconds: 4 }), held({ isRenewed: false })].map((first) => [
+      lookAt('s2', first),
+    ])
+    expect(judged(...rounds).verdict).toBe('proven')
+  })
+
   it('is a crash if a process keeps ending with an unknown error', () => {
     const rounds = [1, 2, 3, 4].map((id) => [lookAt('s1', { processes: [`k3s ${id}`], ends: ['odd'] })])
     expect(judged(...rounds.slice(0, 3)).verdict).toBe('waiting')
@@ -157,12 +164,14 @@ it('only a server that keeps files is named as standing by', () => {
 })
 
 it('the record of an earlier run counts until this run knows better', () => {
-  const recorded = { kube_own_facts: { k3s: { unproven: 'changed' } } }
+  const outside = { kube_own_facts: { k3s: { unproven: 'changed' } } }
+  const recorded = { ...outside, kube_cluster_info: { answered: false } }
   const hostvars = {
     s1: recorded,
     s2: { ...recorded, kube_awaits_proof: false },
     s3: { kube_own_facts: null, kube_awaits_proof: true },
     s4: { kube_own_facts: null },
+    s5: outside,
   }
   expect(kubeUnprovenServers(Object.keys(hostvars), hostvars as never)).toEqual(['s1', 's3'])
 })

@@ -121,7 +121,7 @@ describe('controllers that crash', () => {
   })
 
   it('are not found in the log of a server that works again', () => {
-    expect(causes({ s1: { probe: { log, restarts: 0, startedSecondsAgo: 1 } } })).toEqual([])
+    expect(causes({ s1: { probe: { log, restarts: 0 } } })).toEqual([])
     expect(causes({ s1: { probe: { log, restarts: 2, startedSecondsAgo: 200 } } })).toEqual([])
   })
 
