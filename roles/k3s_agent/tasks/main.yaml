@@ -21,7 +21,7 @@
 
 # In k3s_service, main.yaml calls change.yaml, which runs the steps of apply.yaml: write config.yaml and k3s_fixed_files (the unit, its
 # environment, and the labels for registration), and start k3s. Then kube_rolling/tasks/wait.yaml asks a server until the Node is Ready.
-# Last, it installs k3s-killall.sh and the uninstall script.
+# Last, it installs k3s-killall.sh and the uninstall script, and records that the node is complete.
 - name: Write config.yaml, start k3s, and wait until the node is Ready
   import_role: { name: k3s_service }
   when: vars.k3s_start_only !== true || vars.k3s_join_token?.msg === undefined

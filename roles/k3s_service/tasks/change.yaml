@@ -38,6 +38,22 @@
 
 - import_tasks: new-node.yaml
 
+- name: Delete releases older than the previous one
+  when: k3s_changes_release
+  block:
+    - name: Find older releases
+      find: { paths: <%= k3s_bin_dir %>, patterns: ['^k3s-v\d+\.\d+\.\d+(-rc\d+)?[+-]k3s\d+$'], use_regex: true }
+      register: k3s_old_releases
+
+    - name: Delete older releases
+      file: { path: <%= item %>, state: absent }
+      loop: >-
+        <%= k3s_old_releases.files.map(file => file.path).filter(path => ![k3s_release_path, k3s_binary_path + '-' + k3s_from_release].includes(path)) %>
+
+- name: Install k3s-killall.sh and the uninstall script
+  import_tasks: scripts.yaml
+  when: "!k3s_keeps_files"
+
 # Do this before recording Ready, so that the next run repeats both steps if this one is interrupted in between.
 - name: Record that the upgrade is finished
   file: { path: <%= k3s_left_file %>, state: absent }
@@ -53,15 +69,3 @@
   copy: { content: "<%= k3s_state.digest + '\\nready\\n' %>", dest: <%= k3s_loaded_file %>, mode: '0600' }
   diff: false
   changed_when: false
-
-- name: Delete releases older than the previous one
-  when: k3s_changes_release
-  block:
-    - name: Find older releases
-      find: { paths: <%= k3s_bin_dir %>, patterns: ['^k3s-v\d+\.\d+\.\d+(-rc\d+)?[+-]k3s\d+$'], use_regex: true }
-      register: k3s_old_releases
-
-    - name: Delete older releases
-      file: { path: <%= item %>, state: absent }
-      loop: >-
-        <%= k3s_old_releases.files.map(file => file.path).filter(path => ![k3s_release_path, k3s_binary_path + '-' + k3s_from_release].includes(path)) %>

@@ -31,6 +31,7 @@
   include_tasks: files.yaml
   when: Object.keys(k3s_files).length > 0 || facts.k3s.files.length > 0
 
+# change.yaml does this before its last record, which says that the node is complete.
 - name: Install k3s-killall.sh and the uninstall script
   import_role: { name: k3s_service, tasks_from: scripts }
-  when: vars.k3s_start_only !== true
+  when: vars.k3s_start_only !== true && !(kube_may_change && k3s_needs_change)
