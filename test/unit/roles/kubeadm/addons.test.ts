@@ -96,3 +96,7 @@ it('the stored hashes of the addons hold until their own inputs change', () => {
   }
   expect([outdated(newFlag), outdated(withCluster({ dns: { imageTag: 'v2' } }))]).toEqual([[], ['dns_addon']])
 })
+
+it('the stored hashes of the controllers hold for the same settings', () => {
+  expect(wantedState(before)).toMatchObject(JSON.parse(readStored('kubeadm-state-controllers.json')))
+})

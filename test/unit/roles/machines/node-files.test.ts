@@ -11,13 +11,14 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { afterAll, afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { k3sDisabling } from '../../../../roles/k3s_upgrade/functions/components.js'
 import { shellNames } from '../../../lab/modules/shells.js'
 import { localController, runModule, shellNamed, shells } from '../../../support/cases.js'
 import { findModule } from '../../../support/library.js'
 import { localHost } from '../../../support/local-host.js'
+import { readStored } from '../../../support/stored.js'
 
 let dir: string
 beforeEach(() => {
@@ -114,6 +115,16 @@ describe.each(shellNames)('under %s', (shell) => {
       await turn('first')
       await turn('second')
       expect(await look()).toMatchObject({ controllers, canRestore: true, isStandby: false })
+      expect([(await restore()).mark, read('a b')]).toEqual(['proven', 'proven'])
+    })
+
+    it('restores the stored record', async () => {
+      const files = JSON.parse(readStored('controllers-checkpoint.json', { PROJECT: dir }))
+      for (const [name, content] of Object.entries<string>(files)) {
+        mkdirSync(dirname(at(name)), { recursive: true })
+        writeFileSync(at(name), content)
+      }
+      expect(await look()).toMatchObject({ controllers, canRestore: true })
       expect([(await restore()).mark, read('a b')]).toEqual(['proven', 'proven'])
     })
 
