@@ -6,20 +6,29 @@ import { replay } from '../../real/shared/random/random.js'
 
 /** Every operation, in an order in which the model allows it. */
 const sequence = [
-  'spare, apply, plan, status, scale, scale-down, scale-up, rejoin, rejoin-server, remove, cluster, reset, apply',
+  'spare, apply, plan, status, scale, scale-down, scale-up, rejoin, rejoin-server, remove, apply, reset, cluster, apply',
   'rejoin-holder, remove-holder, reset-holder, certificates, token, encryption, reboot',
   'backup, restore-unconfirmed, restore, stop, repair, release, upgrade, cut agent-1, apply-skipping',
 ].join(', ')
 
-it.each(Object.keys(clusterSettings))(
-  'every operation works with the setting %s.',
-  (setting) =>
+/** A cluster with several settings pairs each of them with each operation. */
+const clusters = [
+  ['single', ['sources-ufw', 'sized-pool', 'data-dir']],
+  ['ha', ['sources', 'api-vip', 'token', 'proxy']],
+] as const
+
+it('a cluster has each setting', () => {
+  expect(clusters.flatMap(([, settings]) => settings).sort()).toEqual(Object.keys(clusterSettings).sort())
+})
+
+it.each(clusters)(
+  'every operation works on %s with %j',
+  (name, settings) =>
     withCluster(
-      // Only several servers move that address.
-      setting === 'api-vip' ? 'ha' : 'single',
+      name,
       async (subject) =>
         expect(await replay(subject, sequence, log)).toEqual(expect.arrayContaining(Object.keys(operations))),
-      [setting],
+      settings,
     ),
   noTimeout,
 )
