@@ -173,7 +173,7 @@ export const registry = {
     'several servers',
   ),
   'kubeadm-effects': kubeadm(
-    'a copied static pod, a deleted kube-proxy, failing probes, a restore with a dead API server, the CPU manager, `serverTLSBootstrap`',
+    'a copied static pod, a deleted kube-proxy, failing probes, a restore with a dead API server, the CPU manager, `serverTLSBootstrap`; the refusals of an unenforced NetworkPolicy and of an old kube-proxy with nftables',
   ),
   'kubeadm-broken': kubeadm(
     'the diagnoses and remedies of `status`: a full disk, a cordon, another version, a stopped containerd, the space alarm, a crashing API server, expired certificates, a changed address; a reset with the API server down',

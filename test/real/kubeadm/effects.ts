@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import type { Cluster } from '../driver/cluster.js'
 import { eventually } from '../driver/eventually.js'
+import { sourceSettings } from '../network/lists.js'
 import { latestBackup } from '../shared/backups.js'
 import { readPlan } from '../shared/plan.js'
 import { readStatus } from '../shared/status.js'
@@ -87,4 +88,24 @@ ip route add blackhole 10.244.9.0/26 proto 80 && ip route add blackhole 10.244.8
     'ls -d /var/log/calico /run/calico 2>/dev/null; ip route show type blackhole',
   )
   assert.equal(left, 'blackhole 192.0.2.0/24')
+}
+
+/** The lab's cluster has no enforcer. */
+export async function unenforcedPolicy(cluster: Cluster): Promise<void> {
+  const policy = {
+    ...{ apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy' },
+    ...{ metadata: { name: 'deny' }, spec: { podSelector: {} } },
+  }
+  await cluster.refuses('network-policy', 'addons', JSON.stringify({ cluster_manifests: [policy] }))
+  assert.equal(await cluster.kubectl('get networkpolicies -o name'), '')
+}
+
+/** The nft of Debian 13 writes sets on which the kube-proxy of the lab's release crashes. */
+export async function crashingProxy(cluster: Cluster): Promise<void> {
+  await cluster.lab.install(server, 'nftables')
+  const vars = {
+    ...sourceSettings(cluster),
+    kubeadm_proxy_config: { ...cluster.vars.kubeadm_proxy_config!, mode: 'nftables' },
+  }
+  await cluster.refuses(['wrong-setting', 'kube-proxy'], 'cluster', '--check', JSON.stringify(vars))
 }

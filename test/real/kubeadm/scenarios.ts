@@ -95,9 +95,10 @@ const effectsScenario: Scenario<Cluster> = {
   prepare: (lab) => new Cluster(lab).configure(['server-1'], []),
   open: (lab) => new Cluster(lab),
   steps: effects,
-  order: 'bare copiedManifest deletedProxy failedProbes deadRestore kubeletSettings calicoLeftovers'.split(
-    ' ',
-  ),
+  order:
+    'bare unenforcedPolicy crashingProxy copiedManifest deletedProxy failedProbes deadRestore kubeletSettings calicoLeftovers'.split(
+      ' ',
+    ),
 }
 
 const plansScenario: Scenario<Cluster> = {
