@@ -15,9 +15,8 @@ const namesOf = (nodes: readonly { readonly name: string }[]): string[] => nodes
 /** Returns the cordons that a removal owns. It never uncordons a node that someone else has cordoned. */
 export const kubeRemovalCordons = pure(
   ({ nodes, leave }: { nodes: readonly Node[]; leave: readonly Node[] }, drains: readonly Node[]) => {
-    const interrupted = namesOf(
-      nodes.filter((node) => node.cordoned && node.labels?.[cordonLabel] === 'removal'),
-    )
+    // A run may have ended between the label and the cordon.
+    const interrupted = namesOf(nodes.filter((node) => node.labels?.[cordonLabel] === 'removal'))
     return {
       own: namesOf(drains.filter(({ name, cordoned }) => !cordoned || interrupted.includes(name))),
       /** The nodes of an interrupted removal that no longer leave. */

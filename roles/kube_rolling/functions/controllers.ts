@@ -90,3 +90,15 @@ export const kubeStandbyWarnings = pure((looks: readonly Look[]): string[] => {
     `another server leads, so the changed controllers of ${hostList(hosts)} have not run yet. The previous files are kept until a run sees a changed server lead`,
   ]
 })
+
+/** Whether only an earlier run has changed the servers. Those that stand by are no step, until they lead or crash. */
+export const kubeRepeatsProof = pure(
+  (
+    servers: Hosts,
+    hostvars: HostVars<Partial<Pick<Results, 'kube_awaits_proof'>>>,
+    { verdict }: Proof,
+    looks: readonly Look[],
+  ): boolean =>
+    servers.every((host) => hostvars[host]!.kube_awaits_proof === undefined) &&
+    (['proven', 'crashed'].includes(verdict) || !looks.every(({ isStandby }) => isStandby)),
+)

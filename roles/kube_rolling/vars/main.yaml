@@ -9,7 +9,4 @@ kube_proof_limits:
   lead: <%= 30 * cluster_timeout_factor %>
   run: <%= 10 * cluster_timeout_factor %>
   timeout: <%= Math.max(kube_ready_timeout, 120 * cluster_timeout_factor) %>
-# Whether only an earlier run has changed the servers. Those that stand by are no step, until they lead or crash.
-kube_repeats_proof: >-
-  <%= kube_unproven_servers.every(host => hostvars[host].kube_awaits_proof === undefined) &&
-  (['proven', 'crashed'].includes(vars.kube_proof.verdict) || !kube_looks.every(look => look.isStandby)) %>
+kube_repeats_proof: <%= kubeRepeatsProof(kube_unproven_servers, hostvars, vars.kube_proof, kube_looks) %>

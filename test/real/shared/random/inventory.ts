@@ -1,6 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { combine } from '../../../../runner/expression/helpers/data.js'
 import { isKubeadm } from '../../driver/cluster.js'
+import { secretPart } from '../../k3s/tokens.js'
 import { holder, type Model, spare, type Wanted, type World } from './model.js'
 
 function k3sSettings({ vars }: World, { maxPods, mistake }: Wanted) {
@@ -34,6 +35,14 @@ function mixUp({ cluster }: World, ...names: string[]): void {
     cluster.inventory,
     text.replace(new RegExp(`(${a}|${b})\\b`, 'g'), (found) => (found === a ? b! : a!)),
   )
+}
+
+/** Gives an inventory with a token that of the cluster, as the manual asks after a change or a restore. */
+export function followToken({ cluster, servers, vars }: World): void {
+  if (vars.token === undefined) return
+  const file = `${vars.k3s_server_location ?? '/var/lib/rancher/k3s'}/server/token`
+  const token = servers.map((host) => cluster.read(host, file).trim()).find(Boolean)
+  if (token) cluster.set({ token: secretPart(token) })
 }
 
 /** Sets the size of the pool, if the inventory declares one. */

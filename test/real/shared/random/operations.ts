@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { cut } from './faults.js'
-import { declareSize } from './inventory.js'
+import { declareSize, followToken } from './inventory.js'
 import { holder, isSettled, type Model, mustAnswer, refusedMistakes, spare, type World } from './model.js'
 import { checkAddresses, checkMatch, snapshot } from './observe.js'
 import { describe, type Outcome, playbook, tsplay, type Watcher } from './tsplay.js'
@@ -206,6 +206,7 @@ export async function operate(
   const { outcome, wasInterrupted } = interruption
     ? await runInterrupted(model, world, words, interruption)
     : { outcome: await tsplay(world, words), wasInterrupted: false }
+  if (['token', 'restore'].includes(name)) followToken(world)
   const { code, hasChanged } = outcome
   const text = describe(words, outcome)
   if (mustSucceed && !wasInterrupted) assert.equal(code, 0, text)

@@ -6,7 +6,7 @@ import type { ClusterStatus } from '../../../../roles/lib/status/status.js'
 import { sleep } from '../../../lab/run.js'
 import { follow } from '../advice.js'
 import { boot, freeDisk, swapBack } from './faults.js'
-import { writeInventory } from './inventory.js'
+import { followToken, writeInventory } from './inventory.js'
 import type { Model, World } from './model.js'
 import { checkAddresses } from './observe.js'
 import { operate, operations } from './operations.js'
@@ -74,6 +74,7 @@ export async function repair(model: Model, world: World): Promise<void> {
   // Without any host, there is no status.
   if (model.down.length > model.servers.length) await boot(model, world)
   for (let end = Date.now() + patienceMs; ;) {
+    followToken(world)
     const { problems, diagnoses, hosts } = await readStatus(world)
     if (problems.length === 0 && !model.unfinished) break
     const [first] = diagnoses

@@ -18,10 +18,14 @@ it('a removal owns its own cordons and those of an interrupted removal, but not 
     { name: 'user', cordoned: true },
     { name: 'resumed', cordoned: true, labels },
   ]
-  const nodes = [...leave, { name: 'stays', cordoned: true, labels }]
+  const nodes = [
+    ...leave,
+    { name: 'stays', cordoned: true, labels },
+    { name: 'marked', cordoned: false, labels },
+  ]
   expect(kubeRemovalCordons({ nodes, leave }, leave)).toEqual({
     own: ['open', 'resumed'],
-    abandoned: ['stays'],
+    abandoned: ['stays', 'marked'],
   })
 })
 

@@ -98,5 +98,5 @@ it('the stored hashes of the addons hold until their own inputs change', () => {
 })
 
 it('the stored hashes of the controllers hold for the same settings', () => {
-  expect(wantedState(before)).toMatchObject(JSON.parse(readStored('kubeadm-state-controllers.json')))
+  expect(wantedState(before)).toMatchObject(JSON.parse(readStored('unproven-controllers/kubeadm-state.json')))
 })

@@ -18,7 +18,7 @@ import { shellNames } from '../../../lab/modules/shells.js'
 import { localController, runModule, shellNamed, shells } from '../../../support/cases.js'
 import { findModule } from '../../../support/library.js'
 import { localHost } from '../../../support/local-host.js'
-import { readStored } from '../../../support/stored.js'
+import { readStoredFiles } from '../../../support/stored.js'
 
 let dir: string
 beforeEach(() => {
@@ -119,7 +119,7 @@ describe.each(shellNames)('under %s', (shell) => {
     })
 
     it('restores the stored record', async () => {
-      const files = JSON.parse(readStored('controllers-checkpoint.json', { PROJECT: dir }))
+      const files = JSON.parse(readStoredFiles('unproven-controllers', { PROJECT: dir })['checkpoint.json']!)
       for (const [name, content] of Object.entries<string>(files)) {
         mkdirSync(dirname(at(name)), { recursive: true })
         writeFileSync(at(name), content)

@@ -11,7 +11,7 @@ import {
 import { resetRounds } from '../../../../roles/lib/membership/reset.js'
 import { readSpares, spareConfigMap, withoutApi } from '../../../../roles/lib/membership/spares.js'
 import { inventoryHosts } from '../../../../roles/lib/state/state.js'
-import { readStored } from '../../../support/stored.js'
+import { readStored, readStoredFiles } from '../../../support/stored.js'
 import { cluster } from './clusters.js'
 
 const record = (host: string) =>
@@ -151,7 +151,7 @@ it('the ConfigMap tsplay-spares opens in format 1', () => {
 })
 
 it('the ConfigMap tsplay-spares opens with a reserve', () => {
-  const stdout = readStored('spares-reserve.json')
+  const stdout = readStoredFiles('spares-reserve')['configmap.json']!
   expect(readSpares({ stdout })).toEqual({ hosts: [], reserve: ['gpu-1'] })
   expect(spareConfigMap([], ['gpu-1']).data).toEqual(JSON.parse(stdout).data)
 })
