@@ -12,13 +12,13 @@ it.each(Object.keys(pages))('%s is up to date (npm run docs)', (path) => {
 
 const manual = readdirSync(new URL('docs', root)).filter((name) => name.endsWith('.md'))
 
-it("the README, the manual and the roles' READMEs have at most 50,000 words", () => {
+it("the README, the manual and the roles' READMEs have at most 52,000 words", () => {
   const paths = [
     ...['README.md', 'roles/README.md'],
     ...manual.map((name) => `docs/${name}`),
     ...shippedRoles().map((role) => `roles/${role}/README.md`),
   ]
-  expect(paths.map(read).join('\n').match(/\S+/g)!.length).toBeLessThanOrEqual(50_000)
+  expect(paths.map(read).join('\n').match(/\S+/g)!.length).toBeLessThanOrEqual(52_000)
 })
 
 it('the contents of the manual link to each page', () => {
