@@ -8,7 +8,7 @@ import { settings } from './given.js'
 
 const before = settings('s1')
 const withCluster = (more: object) => settings('s1', { cluster: { ...before.cluster, ...more } })
-const newFlag = withCluster({ scheduler: { extraArgs: { v: 1 } } })
+const newFlag = withCluster({ scheduler: { extraArgs: [{ name: 'v', value: '1' }] } })
 
 const object = (kind: string, name: string, fieldsV1: object) => ({
   kind,
