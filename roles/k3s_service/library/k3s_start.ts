@@ -127,7 +127,9 @@ export const k3sStart = defineModule({
       'Also enables the service. k3s retries forever if the cluster rejects it, so the module fails as soon as the log shows that. If k3s exits for ' +
       'another reason, it is started up to three times. If the cluster rejects the certificate of the kubelet, that is deleted, so that k3s uses its token. `began` of the result is the time of the start, as `since` of `k8s_wait` takes it. ' +
       'A failure has the fields of `k3s_log`.',
-    examples: ['- name: Restart the agent\n  k3s_start: { unit: k3s-agent, data_dir: /var/lib/rancher/k3s, restart: true }'],
+    examples: [
+      '- name: Restart the agent\n  k3s_start: { unit: k3s-agent, data_dir: /var/lib/rancher/k3s, restart: true }',
+    ],
   },
   args,
   probe: (host, args: Args) => service.probe(host, asService(args)),
