@@ -89,9 +89,10 @@ export async function interrupt(
   const first = await command.prepare(cluster)
   const start = await observe(cluster, first)
   const tasks = await run(cluster, first)
+  // The status comes first, because a server refuses some requests for seconds after its start.
+  await expectFinished(cluster, 'without an interruption')
   const end = await observe(cluster, first)
   assert.notDeepEqual(end.matters, start.matters, 'the test does not see the effect of the command')
-  await expectFinished(cluster, 'without an interruption')
   const points = await pointsOf(tasks.length, first, settings)
   settings.log(`${name}: ${points.length} of ${tasks.length * signals.length} interruptions`)
   const failures: string[] = []
