@@ -14,6 +14,8 @@ it('the plan of cluster.yaml names the ports that a first list of sources closes
   cluster.describe(['server-1'], [])
   await cluster.reinstall(cluster.hosts)
   await cluster.play('cluster')
-  const output = await cluster.play('cluster', JSON.stringify(sourceSettings(cluster)))
-  expect(output.slice(output.search(/^PLAN/m)).split('\n\n')[0]).toMatch(/! .*6443/)
+  // Only a run with a step shows its plan.
+  cluster.set({ ...sourceSettings(cluster), extra_server_args: '--kubelet-arg=max-pods=101' })
+  const { output } = await cluster.run(['cluster.yaml', '-i', 'inventory.yaml'])
+  expect(output).toMatch(/^PLAN[\s\S]*! only .* now reach the API on server-1/m)
 })
