@@ -1,5 +1,6 @@
 import { defineModule, ModuleFailure, z } from 'tsplay'
 import { bool, mustRun, outputLines, path, seconds, shellScript, text } from 'tsplay/kit'
+import { readHostFiles } from 'tsplay/roles/lib/cluster/host-files.js'
 import { unprovenRecord } from 'tsplay/roles/lib/cluster/unproven.js'
 import { kubectl, kubectlLine } from 'tsplay/roles/lib/kubernetes/args.js'
 import { type Client, getKind } from 'tsplay/roles/lib/kubernetes/client.js'
@@ -92,8 +93,7 @@ async function watchLeases(client: Client): Promise<Record<string, Lease> | unde
 }
 
 function lookOf(lines: readonly string[]): Omit<Look, 'host'> {
-  const values = (key: string) =>
-    lines.flatMap((line) => (line.startsWith(`${key} `) ? line.slice(key.length + 1) : []))
+  const { values } = readHostFiles(lines)
   // A later turn may have given a controller another lease.
   const leases = new Map(values('controller').map((line) => line.split(' ') as [Controller['name'], string]))
   return {

@@ -225,7 +225,7 @@ export function controllersOf(
   if (start === null) return []
   const { settings } = planned ?? actual
   const changed = [...(change.settings ?? []).map(({ name }) => name), ...deleted]
-  // The host roles write their files before the turn. Without one of them, nobody knows which file differs from the loaded ones.
+  // If the files differ from those that k3s has loaded, and no file of a host role explains that, any setting may have changed.
   const isEdited = service.outdated && !files.some((path) => /registries|containerd|runtime/.test(path))
   const isOpen = isEdited || ['create', 'join'].includes(change.action) || changed.includes('release')
   return affectedControllers(settings, changed, isOpen, etcd || Boolean(settings['datastore-endpoint']))
