@@ -153,7 +153,6 @@ export interface Variables {
   k3s_host_ports: Shared['kube_host_ports']
   k3s_is_node: Shared['kube_is_node']
   k3s_kubectl: Shared['kube_kubectl']
-  k3s_kubectl_argv: Shared['kube_kubectl_argv']
   k3s_kubectl_host: Shared['kube_kubectl_host']
   k3s_kubelet: Shared['kube_kubelet']
   k3s_networks: Shared['kube_networks']

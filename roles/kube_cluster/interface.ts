@@ -2,6 +2,7 @@ import type { FoundAddress } from 'tsplay/roles/lib/address/addresses.js'
 import type { EtcdMember } from 'tsplay/roles/lib/cluster/cluster-view.js'
 import type { ClusterInfo, Hosts, Settings, TaskResult, Text } from 'tsplay/roles/lib/cluster/types.js'
 import type { Description } from 'tsplay/roles/lib/inventory/adopt/description.js'
+import type { Outcome } from 'tsplay/roles/lib/membership/outcome.js'
 import type { Gathered, Installations } from 'tsplay/roles/lib/ownership/installations.js'
 import type { Owner } from 'tsplay/roles/lib/ownership/owner.js'
 import type { Absence } from 'tsplay/roles/lib/state/state.js'
@@ -12,7 +13,7 @@ export interface Results {
 
   kube_check: { problems: readonly string[]; warnings: readonly string[] }
   cgroup_look: TaskResult
-  kube_removed: TaskResult
+  kube_removed: { nodes?: readonly Outcome[] }
   kube_status_probe: TaskResult & { stdout: string }
   /** Null before the survey. */
   kube_cluster_info: ClusterInfo | null
@@ -32,7 +33,7 @@ export interface Results {
   /** Set if no server answers, and the servers upload to S3. */
   kube_status_snapshot: { time: number | null; has_token: boolean; token_prefix: string | null }
   kube_status_backups: { age?: number | null; problem?: Text; warning?: Text }
-  kube_status_cache: { stdout?: string }
+  kube_status_cache: { stalled?: boolean }
   kube_status_log: { cause: Text; errors: readonly string[]; crashing?: boolean; indirect?: boolean }
   kube_digests: readonly string[]
   kube_test_image: Text

@@ -56,7 +56,6 @@ export interface Variables {
   kube_is_server: boolean
   kube_joining: Hosts
   kube_kubectl: string
-  kube_kubectl_argv: readonly string[]
   kube_kubectl_host: string
   kube_kubelet: {
     args: readonly string[]

@@ -1,4 +1,3 @@
-import type { TaskResult } from 'tsplay/roles/lib/cluster/types.js'
 import type { Membership, MembershipRequest } from 'tsplay/roles/lib/membership/members.js'
 import type { Check } from 'tsplay/roles/lib/plan/checks.js'
 import type { Plan } from 'tsplay/roles/lib/plan/plan.js'
@@ -47,8 +46,8 @@ export interface Inputs {
 export interface Results {
   kube_membership: Membership & { api_host: string | null }
   kube_pools: Pick<Membership, 'spare' | 'kept'>
-  kube_spare_record: TaskResult
-  kube_leaving_record: TaskResult
+  kube_spare_record: { json?: string | null }
+  kube_leaving_record: { json?: string | null }
   /** The latest plan. Null after a new survey. */
   kube_plan: (Plan & { time: number }) | null
   /** The objects and warnings that the plan shows beside its steps. */

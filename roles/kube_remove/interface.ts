@@ -39,5 +39,6 @@ export interface Results {
 export interface Variables {
   kube_removal_cordons: { own: readonly string[]; abandoned: readonly string[] }
   kube_leaving_node: LeavingNode | null
-  kube_not_drained: readonly string[]
+  /** The nodes that leave, without those that a failed drain keeps. */
+  kube_drained_nodes: readonly LeavingNode[]
 }

@@ -1,9 +1,5 @@
-import type { TaskResult } from 'tsplay/roles/lib/cluster/types.js'
+import type { Lists } from 'tsplay/roles/lib/kubernetes/api/kinds.js'
 
 export interface Results {
-  kube_verify_nodes: TaskResult
-}
-
-export interface Variables {
-  kube_verify_kubectl: readonly string[]
+  kube_verify_nodes: Lists
 }

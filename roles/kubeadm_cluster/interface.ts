@@ -92,7 +92,7 @@ export interface Variables {
   kubeadm_host_ports: Shared['kube_host_ports']
   kubeadm_is_node: Shared['kube_is_node']
   kubeadm_kubectl: Shared['kube_kubectl']
-  kubeadm_kubectl_argv: Shared['kube_kubectl_argv']
+  kubeadm_kubectl_argv: readonly string[]
   kubeadm_kubectl_host: Shared['kube_kubectl_host']
   kubeadm_kubelet: Shared['kube_kubelet']
   kubeadm_networks: Shared['kube_networks']

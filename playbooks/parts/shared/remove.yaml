@@ -30,11 +30,10 @@
 
     # Only scale knows that such a node is meant to stay.
     - name: Uncordon nodes left cordoned by an interrupted removal
-      k8s_node: { name: <%= item %>, schedulable: true, labels: { tsplay.dev/cordoned: null }, kubectl: <%= kube_kubectl %>, timeout: <%= 60 * cluster_timeout_factor %> }
+      kube_cordon: { nodes: <%= kube_removal_cordons.abandoned %>, reason: null, kubectl: <%= kube_kubectl %>, timeout: <%= 60 * cluster_timeout_factor %> }
       delegate_to: <%= kube_removal.api_host %>
-      loop: <%= kube_removal_cordons.abandoned %>
       run_once: true
-      when: kube_operation.removes === 'surplus'
+      when: kube_operation.removes === 'surplus' && kube_removal_cordons.abandoned.length > 0
 
     - meta: end_play
       when: kube_removal.leave.length === 0

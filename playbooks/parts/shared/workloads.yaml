@@ -15,21 +15,19 @@
       when: kube_api_host === null
 
     - name: List the pods
-      inspect:
-        script: '"$@" || echo {}'
-        argv: "<%= [...hostvars[kube_api_host].kube_kubectl_argv, 'get', 'nodes,pods', '--all-namespaces', '-o', 'json', `--request-timeout=${10 * cluster_timeout_factor}s`] %>"
+      kube_workloads: { kubectl: "<%= hostvars[kube_api_host].kube_kubectl %>", timeout: <%= 10 * cluster_timeout_factor %> }
       delegate_to: <%= kube_api_host %>
       run_once: true
       register: kube_workloads
 
     - include_role: { name: kube_cluster, tasks_from: volumes/awaited }
-      vars: { kube_volumes_host: <%= kube_api_host %>, kube_awaited_claims: <%= kubeAwaitedClaims(kube_workloads.stdout) %> }
-      when: kubeAwaitedClaims(kube_workloads.stdout).length > 0
+      vars: { kube_volumes_host: <%= kube_api_host %>, kube_awaited_claims: <%= kubeAwaitedClaims(kube_workloads.items) %> }
+      when: kubeAwaitedClaims(kube_workloads.items).length > 0
 
     - name: Show the workloads that are not back
       set_summary:
         title: Not running yet
-        lines: "<%= [...kubeMissingPods(kube_workloads.stdout), ...kube_lost_claims, `To check again, run ${tsplayCommand('status')}`] %>"
-      vars: { kube_lost_claims: "<%= kubeLostClaims(ansible_play_hosts, hostvars, kubeAwaitedClaims(kube_workloads.stdout), vars.kube_awaited_volumes) %>" }
+        lines: "<%= [...kubeMissingPods(kube_workloads.items), ...kube_lost_claims, `To check again, run ${tsplayCommand('status')}`] %>"
+      vars: { kube_lost_claims: "<%= kubeLostClaims(ansible_play_hosts, hostvars, kubeAwaitedClaims(kube_workloads.items), vars.kube_awaited_volumes) %>" }
       run_once: true
-      when: kubeMissingPods(kube_workloads.stdout).length > 0
+      when: kubeMissingPods(kube_workloads.items).length > 0

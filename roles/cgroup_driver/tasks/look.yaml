@@ -6,8 +6,7 @@
   register: cgroup_answer
 
 - name: Read the cgroup driver of the kubelet
-  inspect: { script: '"$@"', argv: <%= cgroup_kubelet_argv %> }
-  timeout: <%= 30 * cluster_timeout_factor %>
+  kube_kubelet_driver: { node: <%= kube_node_name %>, kubectl: <%= kube_kubectl %>, timeout: <%= 10 * cluster_timeout_factor %> }
   delegate_to: <%= vars.cgroup_asked_host ?? kube_kubectl_host %>
   failed_when: false
   register: cgroup_kubelet

@@ -8,10 +8,8 @@ cgroup_pause_image: >-
 cgroup_query_argv: <%= kubeRuntimeQuery({ container_runtime, kube_runtime }) %>
 cgroup_said: "<%= vars.cgroup_answer?.rc === 0 ? vars.cgroup_answer.stdout : '' %>"
 cgroup_current_driver: <%= kubeRuntimeDriver({ container_runtime, cgroup_said }) %>
-cgroup_kubelet_argv: "<%= [...kube_kubectl_argv, 'get', '--raw', `/api/v1/nodes/${kube_node_name}/proxy/configz`, `--request-timeout=${10 * cluster_timeout_factor}s`] %>"
 # The kubelet's cgroup driver, read through the Kubernetes API; empty if the request failed.
-cgroup_current_kubelet_driver: >-
-  <%= vars.cgroup_kubelet?.rc === 0 ? fromJson(vars.cgroup_kubelet.stdout).kubeletconfig?.cgroupDriver ?? '' : '' %>
+cgroup_current_kubelet_driver: <%= vars.cgroup_kubelet?.driver ?? '' %>
 
 # The current and the wanted runtime are each docker, a socket path, or empty for the distribution's bundled runtime.
 cgroup_runtime_probe_lines: <%= vars.cgroup_look?.stdout_lines ?? [] %>

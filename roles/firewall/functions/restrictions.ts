@@ -14,9 +14,9 @@ import {
   withNodes,
 } from 'tsplay/roles/lib/host/firewall/restrictions.js'
 import { addressesOf, type GivenPeer, readPeer } from 'tsplay/roles/lib/host/firewall/sources.js'
+import type { Lists as Listed } from 'tsplay/roles/lib/kubernetes/api/kinds.js'
 
 interface Output {
-  readonly rc?: number
   readonly stdout?: string
 }
 
@@ -125,16 +125,16 @@ export const kubeClosings = pure(
     }),
 )
 
-/** Parses the result of tasks/web-ports.yaml. Null if no server answered. */
-export const kubeIngressPorts = pure((services?: Output): string[] | null =>
-  services?.rc === 0
-    ? ingressPorts(services.stdout!.split('\n').flatMap((line) => JSON.parse(line || '[]')))
+/** Returns the web ports of the Services that tasks/web-ports.yaml has listed, or null if no server answered. */
+export const kubeIngressPorts = pure(({ services }: Listed = {}): string[] | null =>
+  services
+    ? ingressPorts(services.flatMap(({ spec }) => (spec?.type === 'LoadBalancer' && spec.ports) || []))
     : null,
 )
 
 /** Whether to read the ports again, because the run waits for a Service of the ingress, or only for the API. */
 export const kubeLacksIngressPorts = pure(
-  (services: Output, awaitsIngress?: boolean, awaitsApi?: boolean): boolean => {
+  (services: Listed, awaitsIngress?: boolean, awaitsApi?: boolean): boolean => {
     const ports = kubeIngressPorts(services)
     return awaitsIngress ? !ports?.length : awaitsApi === true && ports === null
   },
@@ -142,7 +142,7 @@ export const kubeLacksIngressPorts = pure(
 
 /** Returns the subjects that the loaded table does not restrict, or not on all ports. */
 export const kubeOpenSubjects = pure(
-  (wanted: readonly Subject[], table: string, services?: Output): Subject[] => {
+  (wanted: readonly Subject[], table: string, services?: Listed): Subject[] => {
     const closed = elementsOf(table, 'ports')
     // SSH or the API may have 80 or 443.
     const lacksPort = kubeIngressPorts(services)?.some(

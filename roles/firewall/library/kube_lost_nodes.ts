@@ -1,39 +1,27 @@
-import { setTimeout } from 'node:timers/promises'
-import { defineModule, type ProbeHost, z } from 'tsplay'
-import { outputLines, seconds, shellScript } from 'tsplay/kit'
-import { kubectl, kubectlFunction, kubectlLine } from 'tsplay/roles/lib/kubernetes/args.js'
-
-const args = z.strictObject({
-  kubectl,
-  timeout: seconds.default(30).describe('Time limit, in seconds. A kubelet renews its Lease every 10 s.'),
-})
-
-const columns = '{range .items[*]}{.metadata.name} {.spec.renewTime}{"\\n"}{end}'
-
-const script = shellScript(
-  'kube-lost-nodes',
-  'probe',
-  ['kubectl', 'columns', 'limit'],
-  `${kubectlFunction}kube get leases -n kube-node-lease "--request-timeout=$limit" -o "jsonpath=$columns" 2>/dev/null && echo complete
-exit 0`,
-)
+import { z } from 'tsplay'
+import { seconds } from 'tsplay/kit'
+import { list, onFailure } from 'tsplay/roles/lib/kubernetes/api/list.js'
+import { clientFor, defineReader } from 'tsplay/roles/lib/kubernetes/api/module.js'
+import { kubectl } from 'tsplay/roles/lib/kubernetes/args.js'
+import type { Client } from 'tsplay/roles/lib/kubernetes/client.js'
+import { poll } from 'tsplay/roles/lib/kubernetes/readiness.js'
 
 /** The default duration of a node's Lease. A node whose Lease is that much older than the newest was silent before. */
 const leaseMs = 40_000
 
 /** Returns the time of each node's last heartbeat, or null if the API does not answer. */
-async function heartbeats(
-  host: ProbeHost,
-  given: z.output<typeof args>,
-): Promise<Map<string, number> | null> {
-  const limit = `${Math.ceil(given.timeout / 3)}s`
-  const { stdout } = await host.query(script({ kubectl: kubectlLine(given.kubectl), columns, limit }))
-  const lines = outputLines(stdout).map((line) => line.split(' '))
-  if (lines.pop()?.[0] !== 'complete') return null
-  return new Map(lines.flatMap(([name, time]) => (time ? [[name!, Date.parse(time)]] : [])))
-}
+const heartbeats = (client: Client): Promise<Map<string, number> | null> =>
+  list(client, 'leases', { namespace: 'kube-node-lease', fields: ['spec.renewTime'] }).then(
+    (leases) =>
+      new Map(
+        leases.flatMap(({ metadata, spec }) =>
+          spec?.renewTime ? [[metadata.name, Date.parse(spec.renewTime)]] : [],
+        ),
+      ),
+    onFailure(() => null),
+  )
 
-export const kubeLostNodes = defineModule({
+export const kubeLostNodes = defineReader({
   name: 'kube_lost_nodes',
   doc: {
     summary: 'Wait for the next heartbeat of each node',
@@ -41,22 +29,21 @@ export const kubeLostNodes = defineModule({
       'Runs on a server. Returns `lost`: the nodes that have reported until now, and do not report again; null if the API does not answer. Changes nothing.',
     examples: ['- kube_lost_nodes: { kubectl: <%= kube_kubectl %> }\n  register: found'],
   },
-  args,
-  async probe(host, given): Promise<{ lost: string[] | null }> {
-    const end = Date.now() + given.timeout * 1000
-    const first = await heartbeats(host, given)
+  args: z.strictObject({
+    kubectl,
+    timeout: seconds.default(30).describe('Time limit, in seconds. A kubelet renews its Lease every 10 s.'),
+  }),
+  async probe(host, { kubectl, timeout }): Promise<{ lost: string[] | null }> {
+    const client = clientFor(host, { kubectl, timeout: timeout / 3 })
+    const first = await heartbeats(client)
     if (first === null) return { lost: null }
     const newest = Math.max(...first.values())
     let lost = [...first].flatMap(([name, time]) => (newest - time < leaseMs ? name : []))
-    while (lost.length > 0 && Date.now() < end) {
-      await setTimeout(Math.min(2000, end - Date.now()))
-      const now = await heartbeats(host, given)
+    const readAgain = async () => {
+      const now = await heartbeats(client)
       if (now !== null) lost = lost.filter((name) => now.get(name) === first.get(name))
     }
+    await poll(host, { wait_timeout: timeout, wait_sleep: 2 }, readAgain, () => lost.length === 0)
     return { lost }
   },
-  neverChanges: true,
-  diff: () => undefined,
-  apply: async () => ({}),
-  result: (_args, found) => found,
 })

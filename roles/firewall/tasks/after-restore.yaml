@@ -9,4 +9,4 @@
         code: firewall
         msg: the cluster is restored, but its Services cannot be read, so the node ports of the ingress may be open
         remedies: [{ text: Restrict them, command: apply }]
-      when: firewall_subjects.includes('web') && firewall_services.rc !== 0
+      when: firewall_subjects.includes('web') && firewall_services.services === undefined

@@ -1,12 +1,7 @@
 - name: Read the ports of the ingress
-  command:
-    argv: "<%= [...kube_kubectl_argv, 'get', 'services', '-A', '-o', firewall_columns, `--request-timeout=${10 * cluster_timeout_factor}s`] %>"
-  vars:
-    firewall_columns: 'jsonpath={range .items[?(@.spec.type=="LoadBalancer")]}{.spec.ports}{"\n"}{end}'
+  kube_list: { resource: services, fields: [spec.type, spec.ports], required: false, kubectl: <%= kube_kubectl %>, timeout: <%= 10 * cluster_timeout_factor %> }
   delegate_to: <%= kube_api_host ?? kube_kubectl_host %>
   run_once: true
-  check_mode: false
-  changed_when: false
   failed_when: false
   ignore_unreachable: true
   register: firewall_services

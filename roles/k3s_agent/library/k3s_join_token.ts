@@ -1,10 +1,13 @@
 import { randomInt } from 'node:crypto'
-import { setTimeout } from 'node:timers/promises'
 import { defineModule, z } from 'tsplay'
 import { int, outputText, seconds, text } from 'tsplay/kit'
 import { secretOf, selectorOf } from 'tsplay/roles/lib/k3s/agent-credential.js'
-import { kubectl, kubectlLine } from 'tsplay/roles/lib/kubernetes/args.js'
-import { type Client, getKind, mustKubectl, runKubectl } from 'tsplay/roles/lib/kubernetes/client.js'
+import { create, remove } from 'tsplay/roles/lib/kubernetes/api/change.js'
+import { list } from 'tsplay/roles/lib/kubernetes/api/list.js'
+import { clientFor } from 'tsplay/roles/lib/kubernetes/api/module.js'
+import { kubectl } from 'tsplay/roles/lib/kubernetes/args.js'
+import { type Client, requestLimit, runKubectl } from 'tsplay/roles/lib/kubernetes/client.js'
+import { poll } from 'tsplay/roles/lib/kubernetes/readiness.js'
 import { parseToken } from 'tsplay/roles/lib/ownership/k3s/token.js'
 
 const args = z.strictObject({
@@ -23,20 +26,18 @@ type Args = z.output<typeof args>
 
 const random = (length: number): string => Array.from({ length }, () => randomInt(36).toString(36)).join('')
 
-const namespace = '--namespace=kube-system'
+const namespace = 'kube-system'
 
 /** Waits until the API server accepts the token. It looks only in its cache of Secrets, which can lag, or lose an event. */
 async function isAccepted(client: Client, token: string, wait: number): Promise<boolean> {
   const review = { apiVersion: 'authentication.k8s.io/v1', kind: 'TokenReview', spec: { token } }
   const path = `/apis/${review.apiVersion}/tokenreviews`
-  const words = ['create', '--raw', path, '-f', '-', `--request-timeout=${client.timeout}s`]
-  const end = Date.now() + wait * 1000
-  for (;;) {
+  const words = ['create', '--raw', path, '-f', '-', requestLimit(client)]
+  const ask = async (): Promise<boolean> => {
     const { code, stdout } = await runKubectl(client, words, [review])
-    if (code === 0 && JSON.parse(outputText(stdout)).status?.authenticated === true) return true
-    if (Date.now() >= end) return false
-    await setTimeout(1000)
+    return code === 0 && JSON.parse(outputText(stdout)).status?.authenticated === true
   }
+  return poll(client.host, { wait_timeout: wait, wait_sleep: 1 }, ask, Boolean)
 }
 
 export const k3sJoinToken = defineModule({
@@ -50,15 +51,13 @@ export const k3sJoinToken = defineModule({
   args,
   canOverlap: true,
   async probe(host, { node, token, kubectl, timeout }: Args) {
-    const found = await getKind({ host, kubectl: kubectlLine(kubectl), timeout }, [
-      'secrets',
+    const found = await list(clientFor(host, { kubectl, timeout }), 'secrets', {
       namespace,
-      '-l',
-      selectorOf(node),
-    ])
+      labelSelector: selectorOf(node),
+    })
     return {
       token: token === null ? `${random(6)}.${random(16)}` : parseToken(token).secret,
-      found: found ?? [],
+      found,
     }
   },
   diff({ node, ttl, token: given }, { token, found }) {
@@ -70,11 +69,10 @@ export const k3sJoinToken = defineModule({
     return { summary: [`register the join token of ${node}`], data: { secret, former, token } }
   },
   async apply(host, { kubectl, timeout, wait }, { data: { secret, former, token } }) {
-    const client = { host, kubectl: kubectlLine(kubectl), timeout }
+    const client = clientFor(host, { kubectl, timeout })
     const register = async (replaced: readonly string[]): Promise<boolean> => {
-      if (replaced.length > 0)
-        await mustKubectl(client, ['delete', 'secret', ...replaced, namespace, '--ignore-not-found'])
-      await mustKubectl(client, ['create', '-f', '-'], [secret])
+      await remove(client, 'secrets', { names: replaced, namespace })
+      await create(client, [secret])
       return isAccepted(client, token, wait)
     }
     return { accepted: (await register(former)) || (await register([secret.metadata.name])) }

@@ -1,13 +1,14 @@
 import { pure } from 'tsplay'
 import type { Results as OwnershipResults } from 'tsplay/roles/kube_cluster/interface.js'
 import { isSameCluster } from 'tsplay/roles/lib/cluster/identity.js'
-import type { HostVars, TaskResult } from 'tsplay/roles/lib/cluster/types.js'
+import type { HostVars } from 'tsplay/roles/lib/cluster/types.js'
 import { describeCluster, type ReadNode } from 'tsplay/roles/lib/k3s/adopt/describe.js'
 import { type ListedNode, listedNodes } from 'tsplay/roles/lib/k3s/adopt/listed-nodes.js'
+import type { Lists } from 'tsplay/roles/lib/kubernetes/api/kinds.js'
 
 export const k3sListedNodes = pure(
-  (input: { k3s_node_list_result: TaskResult; inventory_hostname: string; k3s_node_name: string }) =>
-    listedNodes(JSON.parse(input.k3s_node_list_result.stdout!).items, {
+  (input: { k3s_node_list_result: Lists; inventory_hostname: string; k3s_node_name: string }) =>
+    listedNodes(input.k3s_node_list_result.nodes!, {
       name: input.k3s_node_name,
       host: input.inventory_hostname,
     }),

@@ -1,15 +1,5 @@
 import { pure } from 'tsplay'
-import type { HostVars, LeavingNode, Removal } from 'tsplay/roles/lib/cluster/types.js'
-
-/** Returns the arguments of remove.sh that follow the binary and the timeout: one per node, including its etcd member. */
-export const k3sNodeArguments = pure((nodes: readonly Pick<LeavingNode, 'name' | 'member'>[]): string[] =>
-  nodes.map(({ name, member }) => (member === null ? name : [name, member.name, member.address].join('='))),
-)
-
-export const k3sRemoveArguments = pure(
-  (input: { kube_removal: Removal; kube_not_drained: readonly string[] }) =>
-    k3sNodeArguments(input.kube_removal.leave.filter(({ name }) => !input.kube_not_drained.includes(name))),
-)
+import type { HostVars, Removal } from 'tsplay/roles/lib/cluster/types.js'
 
 /**
  * Returns the server that this host joins through after the removal. A server must point to another one, or it could not find

@@ -20,8 +20,9 @@ export const k3sBucketSecretName = pure(
     settings[`${prefix}bucket`] ? null : String(settings[`${prefix}config-secret`] ?? '') || null,
 )
 
-function inSecret(json: string): Settings {
-  const data: Record<string, string> = JSON.parse(json || '{}').data ?? {}
+type SecretData = Readonly<Record<string, string>>
+
+function inSecret(data: SecretData): Settings {
   // As a setting, the CA is in base64 too.
   const decoded = Object.entries(data).map(([key, value]) => [
     key,
@@ -46,10 +47,10 @@ function inEnvironment(lines: readonly string[]): Settings {
 
 /**
  * Returns the settings of S3, without their prefix. Later sources win.
- * @param secret the Secret of `etcd-s3-config-secret` as JSON, or nothing
+ * @param secret the data of the Secret of `etcd-s3-config-secret`
  */
 export const k3sBucketSettings = pure(
-  (environment: readonly string[], secret: string, server: Settings, given: Settings): Settings => ({
+  (environment: readonly string[], secret: SecretData, server: Settings, given: Settings): Settings => ({
     ...inEnvironment(environment),
     ...withoutPrefix(inSecret(secret)),
     ...withoutPrefix(server),

@@ -1,26 +1,16 @@
 import { pure } from 'tsplay'
 import type { Text } from 'tsplay/roles/lib/cluster/types.js'
 import type { StoredObject } from 'tsplay/roles/lib/k3s/s3/answers.js'
-
-/** An ETCDSnapshotFile. */
-interface SnapshotRecord {
-  readonly spec: { readonly snapshotName: string }
-  readonly status?: {
-    readonly creationTime?: string
-    readonly readyToUse?: boolean
-    readonly error?: { readonly message?: string }
-  }
-}
+import type { SnapshotFile } from 'tsplay/roles/lib/kubernetes/api/kinds.js'
 
 /** The servers take their snapshots together, so a success within this time says nothing about another server. */
 const sameRoundMs = 30_000
 
 /**
  * Returns why the last upload of a server has failed, or null. k3s keeps a failure for a day, so a later success ends it.
- * @param json the ETCDSnapshotFile objects of S3 as a list, or nothing
+ * @param records the records of the snapshots in S3
  */
-export const k3sUploadFailure = pure((json: string, node: string): Text => {
-  const records: SnapshotRecord[] = JSON.parse(json || '{}').items ?? []
+export const k3sUploadFailure = pure((records: readonly SnapshotFile[], node: string): Text => {
   const uploads = records
     .map(({ spec, status = {} }) => ({
       ...status,

@@ -6,15 +6,16 @@ import { restartProblem } from 'tsplay/roles/lib/cluster/quorum.js'
 import type { ClusterInfo } from 'tsplay/roles/lib/cluster/types.js'
 import { listScript, pingScript } from 'tsplay/roles/lib/k3s/cluster-scripts.js'
 import {
+  k3sNodeOf,
   membersProblem,
   membersWithoutNode,
-  nodeColumns,
   nodeNameOf,
   parseMembers,
-  parseNodes,
   withMembers,
 } from 'tsplay/roles/lib/k3s/node-list.js'
+import { parsePage } from 'tsplay/roles/lib/kubernetes/api/list.js'
 import { kubectl, kubectlLine, nodeName } from 'tsplay/roles/lib/kubernetes/args.js'
+import { unpacked } from 'tsplay/roles/lib/kubernetes/client.js'
 
 const args = z.strictObject({
   kubectl,
@@ -88,18 +89,18 @@ async function readCluster(host: ProbeHost, args: Args): Promise<QueryResult> {
   const { timeout, pki, running, without } = args
   const values = {
     kubectl: kubectlLine(args.kubectl),
-    columns: nodeColumns,
     pki: pki ?? '',
     limit: String(Math.ceil(timeout)),
     election: String(Math.ceil(timeout / 3)),
   }
   const output = outputText(
-    (await host.query(listScript(values, { timeoutMs: (timeout * 6 + 30) * 1000 }))).stdout,
+    unpacked(await host.query(listScript(values, { timeoutMs: (timeout * 6 + 30) * 1000 }))),
   )
   const [, kind, body = '', info = ''] = /^(\w+)\n(.*)\nmembers(?:\n|$)(.*)/s.exec(output) ?? []
   const members = parseMembers(info)
   if (kind !== 'nodes') return outage(body.trim(), members)
-  const nodes = parseNodes(body)
+  // Warnings of kubectl may precede the list.
+  const nodes = parsePage('nodes', body.slice(body.search(/^\{/m))).items.map(k3sNodeOf)
   const error = membersProblem(info, nodes, args.agentless)
   if (error !== undefined) return { nodes, agentless: [], error, responds: true }
   const agentless = membersWithoutNode(members, nodes)

@@ -1,6 +1,7 @@
 import { pure } from 'tsplay'
-import type { Hosts, HostVars, NodeObject, TaskResult } from 'tsplay/roles/lib/cluster/types.js'
+import type { Hosts, HostVars, TaskResult } from 'tsplay/roles/lib/cluster/types.js'
 import type { EncryptionStep } from 'tsplay/roles/lib/k3s/credentials/secrets-encryption.js'
+import type { Lists } from 'tsplay/roles/lib/kubernetes/api/kinds.js'
 import type { Change, Request } from 'tsplay/roles/lib/state/request.js'
 
 /** Whether an earlier run already ran this `enable` step. It must not be repeated while the encryption config has no key. */
@@ -17,15 +18,13 @@ export const k3sEncryptionStepDone = pure(
 
 /** Maps each node to the hash of the encryption config that it has loaded. */
 export const k3sEncryptionHashes = pure(
-  ({ k3s_encryption_nodes: nodes }: { k3s_encryption_nodes: { stdout: string } }) => {
-    const { items } = JSON.parse(nodes.stdout) as { items: readonly NodeObject[] }
-    return Object.fromEntries(
-      items.map(({ metadata }) => [
+  ({ k3s_encryption_nodes: { nodes = [] } }: { k3s_encryption_nodes: Lists }) =>
+    Object.fromEntries(
+      nodes.map(({ metadata }) => [
         metadata.name,
         metadata.annotations?.['k3s.io/encryption-config-hash'] ?? '',
       ]),
-    )
-  },
+    ),
 )
 
 /** Whether this server must restart to load the result of a step. */

@@ -3,6 +3,7 @@ import { type InventoryHost, matchHosts, unidentifiedHosts } from 'tsplay/roles/
 import { cordonLabel } from 'tsplay/roles/lib/cluster/marks.js'
 import { recordAnnotation } from 'tsplay/roles/lib/cluster/node-record.js'
 import type { Hosts, HostVars, TaskResult } from 'tsplay/roles/lib/cluster/types.js'
+import type { Lists } from 'tsplay/roles/lib/kubernetes/api/kinds.js'
 
 /**
  * Parses the servers' records of their progress: `ID STAGE TIME`. The restored server goes through `begun` and `reset`; the
@@ -18,31 +19,22 @@ export const k3sRestoreProgress = pure(
     ),
 )
 
-interface NodeList {
-  readonly items: readonly {
-    readonly metadata: { name: string; labels?: Record<string, string>; annotations?: Record<string, string> }
-    readonly status?: { addresses?: readonly { address: string }[] }
-  }[]
-}
-
 /**
  * Compares the Nodes of the restored data with the inventory.
  * @param hosts includes unreachable hosts, so that their Nodes are not taken for stale
  */
 export const k3sRestoredNodes = pure(
   (
-    listed: TaskResult | undefined,
+    listed: Lists | undefined,
     hosts: readonly InventoryHost[],
     hostvars: HostVars<{ k3s_restore_node_name?: string }>,
   ) => {
-    const registered = (JSON.parse(listed?.stdout || '{"items":[]}') as NodeList).items.map(
-      ({ metadata, status }) => ({
-        name: metadata.name,
-        addresses: (status?.addresses ?? []).map(({ address }) => address),
-        record: metadata.annotations?.[recordAnnotation],
-        isCordoned: Boolean(metadata.labels?.[cordonLabel]),
-      }),
-    )
+    const registered = (listed?.nodes ?? []).map(({ metadata, status }) => ({
+      name: metadata.name,
+      addresses: (status?.addresses ?? []).map(({ address }) => address),
+      record: metadata.annotations?.[recordAnnotation],
+      isCordoned: Boolean(metadata.labels?.[cordonLabel]),
+    }))
     const restored = hosts.map((host): InventoryHost => {
       const node = hostvars[host.name]!.k3s_restore_node_name
       return node === undefined ? host : { ...host, identity: { node, machine: null, joined: true } }

@@ -6,24 +6,22 @@
     - import_tasks: password.yaml
 
 - name: List the nodes of the restored cluster
-  command: { argv: [<%= k3s_binary_path %>, kubectl, get, nodes, -o, json] }
+  kube_list: { resource: nodes, fields: [metadata.labels, metadata.annotations, status.addresses], required: true, kubectl: <%= k3s_kubectl %>, timeout: <%= 60 * cluster_timeout_factor %> }
   delegate_to: <%= k3s_restore_api_host %>
   run_once: true
-  changed_when: false
   when: "!ansible_check_mode"
   register: k3s_nodes_after
 
 # The snapshot may have been taken during an upgrade or reboot, while a node was cordoned.
 - name: Uncordon nodes that tsplay had cordoned
-  k8s_node: { name: <%= item %>, schedulable: true, labels: { tsplay.dev/cordoned: null }, kubectl: <%= k3s_kubectl %>, timeout: <%= 60 * cluster_timeout_factor %> }
+  kube_cordon: { nodes: <%= k3s_restored_nodes.cordoned %>, reason: null, kubectl: <%= k3s_kubectl %>, timeout: <%= 60 * cluster_timeout_factor %> }
   delegate_to: <%= k3s_restore_api_host %>
   run_once: true
-  loop: <%= k3s_restored_nodes.cordoned %>
+  when: k3s_restored_nodes.cordoned.length > 0
 
 - name: Revoke the join tokens of nodes that no longer exist
-  command: { argv: "<%= [...k3s_kubectl_argv, '-n', 'kube-system', 'delete', 'secret', '-l', k3sJoinTokenSelector(item)] %>" }
+  kube_delete: { resource: secrets, namespace: kube-system, label_selector: <%= k3sJoinTokenSelector(item) %>, kubectl: <%= k3s_kubectl %>, timeout: <%= 60 * cluster_timeout_factor %> }
   delegate_to: <%= k3s_restore_api_host %>
-  timeout: <%= 60 * cluster_timeout_factor %>
   run_once: true
   loop: <%= k3s_stale_nodes %>
   when: k3s_deletes_stale

@@ -9,11 +9,9 @@
   when: facts.init !== 'systemd'
 
 - name: Delete the restored node password of this server
-  command:
-    argv: [<%= k3s_binary_path %>, kubectl, -n, kube-system, delete, secret, <%= k3s_node_name %>.node-password.k3s, --ignore-not-found, --request-timeout=<%= 10 * cluster_timeout_factor %>s]
-  timeout: <%= 30 * cluster_timeout_factor %>
+  kube_delete: { resource: secrets, namespace: kube-system, names: ['<%= k3s_node_name %>.node-password.k3s'], kubectl: <%= k3s_kubectl %>, timeout: <%= 10 * cluster_timeout_factor %> }
   register: k3s_password_secret
-  until: k3s_password_secret.rc === 0
+  until: "!k3s_password_secret.failed"
   retries: <%= k3s_start_timeout %>
   delay: 1
   when: "!ansible_check_mode"

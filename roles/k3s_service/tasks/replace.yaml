@@ -4,11 +4,14 @@
   delegate_to: <%= kube_api_host %>
 
 - name: Delete the former nodes, with their etcd members and passwords
-  script: <%= [role_path + '/../k3s_cluster/files/remove.sh', k3s_binary_path, k3s_removal_timeout, ...k3sNodeArguments(k3s_replaced_nodes)].map(quote).join(' ') %>
-  vars: { k3s_removal_timeout: <%= vars.cluster_member_timeout ?? 120 * cluster_timeout_factor %> }
-  environment: { TIMEOUT_FACTOR: <%= cluster_timeout_factor %>, JOINING_AGENT: "<%= kube_is_server ? '' : k3s_node_name %>" }
+  k3s_leave:
+    nodes: <%= k3s_replaced_nodes %>
+    joining_agent: "<%= kube_is_server ? null : k3s_node_name %>"
+    member_timeout: <%= vars.cluster_member_timeout ?? 120 * cluster_timeout_factor %>
+    kubectl: <%= k3s_kubectl %>
+    timeout: <%= 20 * cluster_timeout_factor %>
   delegate_to: <%= kube_api_host %>
   register: k3s_replaced
 
 - name: Check that the former nodes are gone
-  kube_refuse: { problems: <%= kubeKeptNodes(k3s_replaced.stdout_lines) %> }
+  kube_refuse: { problems: <%= kubeKeptNodes(k3s_replaced.nodes) %> }

@@ -173,7 +173,7 @@ const downloads = (fetched: LoopResult<ManifestSource> | undefined) =>
   (fetched?.results ?? []).filter((result) => (Object(result).status ?? 200) === 200)
 
 /** Returns a problem for each manifest that is needed, and could not be downloaded. */
-export const kubeFailedDownloads = pure((fetched: LoopResult<ManifestSource>, record?: string) =>
+export const kubeFailedDownloads = pure((fetched: LoopResult<ManifestSource>, record?: string | null) =>
   (fetched.results ?? [])
     .filter((result) => !downloads(fetched).includes(result) && !kubeIsInitialized(result.item, record))
     .map(({ item }) =>

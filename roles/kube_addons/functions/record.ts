@@ -18,17 +18,17 @@ export const kubeIsManifest = pure((path: string) =>
 )
 
 /** Returns the recorded manifests that are no longer requested. */
-export const kubeDroppedFiles = pure((record: string | undefined, requested: readonly string[]) =>
+export const kubeDroppedFiles = pure((record: string | null, requested: readonly string[]) =>
   readRecord(record ?? '').files.filter((name) => !requested.includes(name) && kubeIsManifest(name)),
 )
 
-export const kubeRecordedCommit = pure((record?: string) => readRecord(record ?? '').commit ?? '')
+export const kubeRecordedCommit = pure((record: string | null) => readRecord(record ?? '').commit ?? '')
 
 /** Whether `state: initial` has installed the manifest at a URL, which the run then does not need. */
 export const kubeIsInitialized = pure(
   (
     { url = '', namespace = 'default', state }: { url?: string; namespace?: string; state?: string },
-    record?: string,
+    record?: string | null,
   ) =>
     state === 'initial' &&
     (readRecord(record ?? '').initialized ?? []).includes(manifestKey({ origin: originOf(url), namespace })),

@@ -4,13 +4,9 @@
   when: k3s_addons_problems.flat().length > 0
 
 - name: Read the record of applied objects
-  command:
-    argv: <%= [...kube_kubectl_argv, 'get', 'configmap', 'tsplay-addons', '-n', 'kube-system', '-o', 'json', '--ignore-not-found'] %>
+  kube_record: { name: tsplay-addons, required: <%= !ansible_check_mode %>, kubectl: <%= kube_kubectl %>, timeout: <%= cluster_addons_timeout %> }
   delegate_to: <%= k3s_addons_speaker %>
   run_once: true
-  changed_when: false
-  check_mode: false
-  failed_when: k3s_addons_record.rc !== 0 && !ansible_check_mode
   register: k3s_addons_record
 
 - name: Download the manifests
@@ -20,7 +16,7 @@
   delegate_to: localhost
   become: false
   run_once: true
-  failed_when: k3s_addons_fetched.failed && !kubeIsInitialized(item, k3s_addons_record.stdout) && !kube_defers_failures
+  failed_when: k3s_addons_fetched.failed && !kubeIsInitialized(item, k3s_addons_record.json) && !kube_defers_failures
   register: k3s_addons_fetched
 
 # The nodes may need a repair, which a dead URL must not hold up.
@@ -48,16 +44,16 @@
   run_once: true
 
 - name: Read the commit of the inventory
-  inspect: { src: checkout.sh, argv: ["<%= vars.inventory_dir ?? '.' %>", <%= kubeRecordedCommit(k3s_addons_record.stdout) %>] }
+  inspect: { src: checkout.sh, argv: ["<%= vars.inventory_dir ?? '.' %>", <%= kubeRecordedCommit(k3s_addons_record.json) %>] }
   delegate_to: localhost
   become: false
   run_once: true
-  when: k3s_addons_requested || cluster_charts !== null || Boolean(k3s_addons_record.stdout)
+  when: k3s_addons_requested || cluster_charts !== null || Boolean(k3s_addons_record.json)
   register: k3s_addons_checkout
 
 - name: Read the manifests that left extra_manifests
   kube_manifest_file: { path: '<%= kube_data_dir %>/server/manifests/<%= item.name %>' }
-  loop: "<%= kubeServerFiles(kube_api_servers, k3s_addons_scope === 'all' ? kubeDroppedFiles(k3s_addons_record.stdout, k3s_addons_files) : []) %>"
+  loop: "<%= kubeServerFiles(kube_api_servers, k3s_addons_scope === 'all' ? kubeDroppedFiles(k3s_addons_record.json, k3s_addons_files) : []) %>"
   loop_control: { label: <%= item.name %> }
   delegate_to: <%= item.host %>
   run_once: true
@@ -79,7 +75,7 @@
         packaged: <%= k3s_addons_controller.charts %>
         files: <%= k3s_addons_files %>
         contents: "<%= kube_distribution === 'k3s' ? kubeFileContents(k3s_addons_dropped, hostvars[vars.k3s_manifest_host].k3s_manifest_files) : [] %>"
-        record: "<%= k3s_addons_record.rc === 0 ? k3s_addons_record.stdout : null %>"
+        record: <%= k3s_addons_record.json %>
         scope: <%= k3s_addons_scope %>
         discard_data: <%= vars.discard_data ?? false %>
         discard_sources: <%= vars.discard_sources ?? [] %>

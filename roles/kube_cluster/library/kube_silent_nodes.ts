@@ -1,40 +1,19 @@
-import { setTimeout } from 'node:timers/promises'
-import { defineModule, ModuleFailure, type ProbeHost, z } from 'tsplay'
-import { bool, hostList, outputLines, refusal, seconds, shellScript, text, withCode } from 'tsplay/kit'
-import { kubectl, kubectlFunction, kubectlLine } from 'tsplay/roles/lib/kubernetes/args.js'
+import { ModuleFailure, z } from 'tsplay'
+import { bool, hostList, refusal, seconds, text, withCode } from 'tsplay/kit'
+import { readinessOf } from 'tsplay/roles/lib/kubernetes/api/fields.js'
+import { list, onFailure } from 'tsplay/roles/lib/kubernetes/api/list.js'
+import { clientFor, defineReader } from 'tsplay/roles/lib/kubernetes/api/module.js'
+import { kubectl } from 'tsplay/roles/lib/kubernetes/args.js'
+import type { Client } from 'tsplay/roles/lib/kubernetes/client.js'
+import { poll } from 'tsplay/roles/lib/kubernetes/readiness.js'
 
-const args = z.strictObject({
-  nodes: z.array(text).describe('The names of the nodes.'),
-  required: bool.default(false).describe('Fail if one of them may still report.'),
-  kubectl,
-  timeout: seconds.default(90).describe('Time limit, in seconds.'),
-})
-
-const columns =
-  '{range .items[*]}{.metadata.name} {.status.conditions[?(@.type=="Ready")].status}{"\\n"}{end}'
-
-const script = shellScript(
-  'kube-silent-nodes',
-  'probe',
-  ['kubectl', 'columns', 'limit'],
-  `${kubectlFunction}kube get nodes "--request-timeout=$limit" -o "jsonpath=$columns" 2>/dev/null && echo complete
-exit 0`,
-)
-
-/** A failed request shows no node as silent. */
-async function silentNodes(host: ProbeHost, given: z.output<typeof args>): Promise<string[]> {
-  const lines = outputLines(
-    (
-      await host.query(
-        script({ kubectl: kubectlLine(given.kubectl), columns, limit: `${Math.ceil(given.timeout)}s` }),
-      )
-    ).stdout,
-  )
-  const reports = (name: string): boolean => lines.includes(`${name} True`) || lines.includes(`${name} False`)
-  return lines.at(-1) === 'complete' ? given.nodes.filter((name) => !reports(name)) : []
+async function silentNodes(client: Client, names: readonly string[]): Promise<string[]> {
+  const nodes = await list(client, 'nodes', { fields: ['status.conditions'] })
+  const reporting = nodes.filter((node) => ['True', 'False'].includes(readinessOf(node) ?? ''))
+  return [...new Set(names).difference(new Set(reporting.map(({ metadata }) => metadata.name)))]
 }
 
-export const kubeSilentNodes = defineModule({
+export const kubeSilentNodes = defineReader({
   name: 'kube_silent_nodes',
   doc: {
     summary: 'Wait until nodes have stopped reporting',
@@ -42,21 +21,24 @@ export const kubeSilentNodes = defineModule({
       'Runs on a server, also in check mode. Returns `silent`: the nodes that are absent, or whose status is unknown. Changes nothing.',
     examples: ['- kube_silent_nodes: { nodes: [agent-1], kubectl: <%= kube_kubectl %> }\n  register: found'],
   },
-  args,
-  async probe(host, given) {
-    const end = Date.now() + given.timeout * 1000
-    let silent = await silentNodes(host, given)
-    while (silent.length < given.nodes.length && Date.now() < end) {
-      await setTimeout(Math.min(2000, end - Date.now()))
-      silent = await silentNodes(host, given)
-    }
-    const reporting = given.nodes.filter((name) => !silent.includes(name))
-    if (!given.required || reporting.length === 0) return { silent }
+  args: z.strictObject({
+    nodes: z.array(text).describe('The names of the nodes.'),
+    required: bool.default(false).describe('Fail if one of them may still report.'),
+    kubectl,
+    timeout: seconds.default(90).describe('Time limit, in seconds.'),
+  }),
+  async probe(host, args) {
+    const reportingOf = (silent: readonly string[]) => args.nodes.filter((name) => !silent.includes(name))
+    const silent = await poll(
+      host,
+      { wait_timeout: args.timeout, wait_sleep: 2 },
+      // A failed request shows no node as silent.
+      () => silentNodes(clientFor(host, args), args.nodes).catch(onFailure((): string[] => [])),
+      (found) => reportingOf(found).length === 0,
+    )
+    const reporting = reportingOf(silent)
+    if (!args.required || reporting.length === 0) return { silent }
     const cause = `the node ${hostList(reporting)} may work again on another machine, so it was not replaced`
     throw new ModuleFailure(withCode('namesake', refusal(cause, { text: 'Plan again', repeat: true })))
   },
-  neverChanges: true,
-  diff: () => undefined,
-  apply: async () => ({}),
-  result: (_args, found) => found,
 })

@@ -1,76 +1,27 @@
-import { defineModule, ModuleFailure, type ProbeHost, z } from 'tsplay'
-import {
-  independentReads,
-  joinWords,
-  outputLines,
-  outputText,
-  refusal,
-  seconds,
-  shellScript,
-} from 'tsplay/kit'
-import { kubectl, kubectlFunction, kubectlLine, retryFunction } from 'tsplay/roles/lib/kubernetes/args.js'
-import {
-  isLonghorn,
-  type PersistentVolume,
-  type Replica,
-  type StorageNode,
-  volumesOf,
-} from 'tsplay/roles/lib/volumes/volumes.js'
+import { ModuleFailure, z } from 'tsplay'
+import { refusal } from 'tsplay/kit'
+import { readinessOf } from 'tsplay/roles/lib/kubernetes/api/fields.js'
+import type { Node } from 'tsplay/roles/lib/kubernetes/api/kinds.js'
+import { list, onFailure } from 'tsplay/roles/lib/kubernetes/api/list.js'
+import { apiArgs, clientFor, concurrent, defineReader } from 'tsplay/roles/lib/kubernetes/api/module.js'
+import { getKind } from 'tsplay/roles/lib/kubernetes/client.js'
+import { isLonghorn, type Replica, type StorageNode, volumesOf } from 'tsplay/roles/lib/volumes/volumes.js'
 
-const args = z.strictObject({
-  kubectl,
-  timeout: seconds.default(30).describe('Time limit of each request, in seconds.'),
+const nodeFields = [
+  'metadata.creationTimestamp',
+  'metadata.labels',
+  'spec.unschedulable',
+  'status.conditions',
+]
+
+const storageNodeOf = (node: Node): StorageNode => ({
+  name: node.metadata.name,
+  created: node.metadata.creationTimestamp ?? '',
+  usable: readinessOf(node) === 'True' && !node.spec?.unschedulable,
+  labels: node.metadata.labels ?? {},
 })
 
-type Args = z.output<typeof args>
-
-const script = shellScript(
-  'kube-volumes',
-  'probe',
-  ['kubectl', 'words'],
-  `${kubectlFunction}${retryFunction}eval "set -- $words"
-if ! { errors=$(retry kube get "$@" 2>&1 >&3); } 3>&1; then
-  case $errors in *'have a resource type "replicas"'*) exit 0 ;; esac
-  printf 'the volumes of the cluster cannot be read: %s\\n' "$(printf '%s\\n' "$errors" | tail -n 1)" >&2
-  exit 1
-fi`,
-)
-
-const nodeColumns = [
-  '{range .items[*]}{.metadata.name}',
-  '{.metadata.creationTimestamp}',
-  '{.spec.unschedulable}',
-  '{.status.conditions[?(@.type=="Ready")].status}',
-  '{.metadata.labels}{"\\n"}{end}',
-].join('{"\\t"}')
-
-/** Runs `kubectl get`. The output is empty if the cluster has no Longhorn, and so no resource `replicas`. */
-async function get(host: ProbeHost, given: Args, ...words: string[]): Promise<Buffer> {
-  const { stdout } = await independentReads(host).query(
-    script(
-      {
-        kubectl: kubectlLine(given.kubectl),
-        words: joinWords([...words, `--request-timeout=${Math.ceil(given.timeout)}s`]),
-      },
-      { timeoutMs: (given.timeout * 2 + 30) * 1000 },
-    ),
-  )
-  return stdout
-}
-
-const itemsOf = <Item>(json: Buffer): Item[] => (json.length === 0 ? [] : JSON.parse(outputText(json)).items)
-
-function parseNode(line: string): StorageNode {
-  const [name = '', created = '', cordoned, ready, labels] = line.split('\t')
-  return {
-    name,
-    created,
-    usable: ready === 'True' && cordoned !== 'true',
-    labels: JSON.parse(labels || '{}'),
-  }
-}
-
-export const kubeVolumes = defineModule({
+export const kubeVolumes = defineReader({
   name: 'kube_volumes',
   doc: {
     summary: 'List the volumes of a cluster that hold data, with their nodes',
@@ -78,29 +29,27 @@ export const kubeVolumes = defineModule({
       'Runs on a server. Returns `volumes`, and `nodes`: the names of all nodes. Fails if they cannot be read. Changes nothing.',
     examples: ['- kube_volumes: { kubectl: <%= kube_kubectl %> }\n  register: found'],
   },
-  args,
-  async probe(host, given: Args) {
-    const [volumeList, replicas, nodeList] = await Promise.all([
-      get(host, given, 'persistentvolumes', '-o', 'json'),
-      get(host, given, 'replicas.longhorn.io', '--all-namespaces', '-o', 'json'),
-      get(host, given, 'nodes', '-o', `jsonpath=${nodeColumns}`),
-    ])
-    const volumes = itemsOf<PersistentVolume>(volumeList)
-    if (replicas.length === 0 && volumes.some(isLonghorn))
+  args: z.strictObject(apiArgs),
+  async probe(host, args) {
+    const client = concurrent(clientFor(host, args))
+    const [volumes, replicas, listed] = await Promise.all([
+      list(client, 'persistentvolumes'),
+      // kubectl finds the version in which Longhorn serves them.
+      getKind<Replica>(client, ['replicas.longhorn.io', '--all-namespaces']),
+      list(client, 'nodes', { fields: nodeFields }),
+    ]).catch(
+      onFailure((cause) => {
+        throw new ModuleFailure(`the volumes of the cluster cannot be read: ${cause}`)
+      }),
+    )
+    if (replicas === undefined && volumes.some(isLonghorn))
       throw new ModuleFailure(
         refusal('the cluster has volumes of Longhorn, but their replicas cannot be read', {
           text: 'Repair Longhorn, until this lists them',
           lines: ['kubectl get replicas.longhorn.io -A'],
         }),
       ).coded('unknown-volumes')
-    const nodes = outputLines(nodeList).map(parseNode)
-    return {
-      volumes: volumesOf(volumes, itemsOf<Replica>(replicas), nodes),
-      nodes: nodes.map(({ name }) => name),
-    }
+    const nodes = listed.map(storageNodeOf)
+    return { volumes: volumesOf(volumes, replicas ?? [], nodes), nodes: nodes.map(({ name }) => name) }
   },
-  neverChanges: true,
-  diff: () => undefined,
-  apply: async () => ({}),
-  result: (_args, found) => found,
 })

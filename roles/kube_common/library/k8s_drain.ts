@@ -1,10 +1,11 @@
 import { type Change, defineModule, ModuleFailure, z } from 'tsplay'
 import { bool, int, nameList, type ResultFields, seconds } from 'tsplay/kit'
+import { fullName } from 'tsplay/roles/lib/kubernetes/api/fields.js'
+import type { Node, Pod } from 'tsplay/roles/lib/kubernetes/api/kinds.js'
 import { nodeName } from 'tsplay/roles/lib/kubernetes/args.js'
 import { type Client, getKind, kubectlFailure, runKubectl } from 'tsplay/roles/lib/kubernetes/client.js'
 import { clientOf, kubectlAliases, kubectlArgs } from 'tsplay/roles/lib/kubernetes/connection.js'
-import { type Eviction, evict, planEviction, podName } from 'tsplay/roles/lib/kubernetes/eviction.js'
-import type { KubeObject } from 'tsplay/roles/lib/kubernetes/manifest.js'
+import { type Eviction, evict, planEviction } from 'tsplay/roles/lib/kubernetes/eviction.js'
 import { poll } from 'tsplay/roles/lib/kubernetes/readiness.js'
 
 const deleteOptions = z.strictObject({
@@ -45,12 +46,12 @@ interface State {
   readonly eviction: Eviction
 }
 
-async function readPods(client: Client, args: Args): Promise<KubeObject[]> {
+async function readPods(client: Client, args: Args): Promise<Pod[]> {
   const selectors = [
     `--field-selector=spec.nodeName=${args.name}`,
     `--selector=${args.pod_selectors.join(',')}`,
   ]
-  return (await getKind(client, ['pods', '--all-namespaces', ...selectors])) ?? []
+  return (await getKind<Pod>(client, ['pods', '--all-namespaces', ...selectors])) ?? []
 }
 
 const readEviction = async (client: Client, args: Args): Promise<Eviction> =>
@@ -87,8 +88,8 @@ export const k8sDrain = defineModule({
   canOverlap: true,
   async probe(host, args: Args): Promise<State> {
     const client = clientOf(host, args)
-    const [node] = (await getKind(client, ['node', args.name, '--ignore-not-found'])) ?? []
-    const isCordoned = (node?.spec as { unschedulable?: boolean } | undefined)?.unschedulable === true
+    const [node] = (await getKind<Node>(client, ['node', args.name, '--ignore-not-found'])) ?? []
+    const isCordoned = node?.spec?.unschedulable === true
     const togglesCordon = isCordoned === (args.state === 'uncordon')
     return { exists: node !== undefined, togglesCordon, eviction: await readEviction(client, args) }
   },
@@ -98,7 +99,7 @@ export const k8sDrain = defineModule({
     if (eviction.obstacles.length > 0) throw drainError(args, eviction)
     const summary = [
       ...(togglesCordon ? [`${cordonVerb(args)} node ${name}`] : []),
-      ...eviction.pods.map((pod) => `evict pod ${podName(pod)}`),
+      ...eviction.pods.map((pod) => `evict pod ${fullName(pod)}`),
     ]
     return summary.length === 0 ? undefined : { summary, data: togglesCordon }
   },
@@ -114,11 +115,11 @@ export const k8sDrain = defineModule({
     for (const [at, pod] of eviction.pods.entries()) {
       if (host.isInterrupted?.())
         throw new ModuleFailure([
-          `interrupted; not evicted: ${eviction.pods.slice(at).map(podName).join(', ')}`,
+          `interrupted; not evicted: ${eviction.pods.slice(at).map(fullName).join(', ')}`,
         ]).coded('interrupted')
       await evict(client, pod, args.delete_options)
     }
-    const remaining = (await waitForRemoval(client, args, eviction.pods)).map(podName)
+    const remaining = (await waitForRemoval(client, args, eviction.pods)).map(fullName)
     const timeoutWarnings =
       remaining.length > 0 ? [`timeout reached while pods were still running: ${remaining.join(', ')}`] : []
     return fieldsOf(args, togglesCordon, {
@@ -135,11 +136,7 @@ async function setCordon(client: Client, verb: string, node: string): Promise<vo
 }
 
 /** Waits for the pods to terminate, and returns those that remain after `wait_timeout`. */
-async function waitForRemoval(
-  client: Client,
-  args: Args,
-  pods: readonly KubeObject[],
-): Promise<KubeObject[]> {
+async function waitForRemoval(client: Client, args: Args, pods: readonly Pod[]): Promise<Pod[]> {
   const { wait_timeout: limit, wait_sleep } = args.delete_options
   if (limit === undefined || pods.length === 0) return []
   const evicted = new Set(pods.map(({ metadata }) => metadata.uid))

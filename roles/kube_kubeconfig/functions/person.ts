@@ -22,20 +22,6 @@ import { newKey } from 'tsplay/roles/lib/pki/sign.js'
 
 type Objects = readonly ClusterObject[]
 
-/** Returns the arguments of the kubectl commands that read the objects relevant to a request. */
-export const k3sPersonQueries = pure(({ id, role, namespace }: UserRequest) =>
-  [
-    ['rolebindings,clusterrolebindings', '--all-namespaces'],
-    [
-      '--namespace=kube-system',
-      'configmap/extension-apiserver-authentication',
-      `configmap/${id}`,
-      ...(role === null ? [] : [`clusterrole/${role}`]),
-      ...(namespace === null ? [] : [`namespace/${namespace}`]),
-    ],
-  ].map((words) => ['get', ...words, '--ignore-not-found', '--output=json']),
-)
-
 /** Returns the binding changes, the resulting access, and any problems that prevent the request. */
 export const k3sPersonPlan = (request: UserRequest, objects: Objects) => ({
   ...planAccess(request, objects, Date.now()),

@@ -1,14 +1,10 @@
 # Runs on a server whose API responds. Requires options.yaml to have run.
 - name: Read the bindings, the role and the namespace
-  command: { argv: "<%= [...k3s_person_kubectl, ...item] %>", expand_argument_vars: false }
-  loop: <%= k3sPersonQueries(k3s_person) %>
-  loop_control: { label: "<%= item.slice(1, 3).join(' ') %>" }
-  check_mode: false
-  changed_when: false
-  register: k3s_person_query_results
+  kube_person_objects: { request: <%= k3s_person %>, kubectl: <%= kube_kubectl %>, timeout: <%= 30 * cluster_timeout_factor %> }
+  register: k3s_person_found
 
 - name: Plan the access
-  set_fact: { k3s_person_plan: "<%= k3sPersonPlan(k3s_person, k3s_person_objects) %>" }
+  set_fact: { k3s_person_plan: "<%= k3sPersonPlan(k3s_person, k3s_person_found.objects) %>" }
 
 - name: Check that the role and the namespace exist
   assert:

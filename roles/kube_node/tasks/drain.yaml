@@ -4,7 +4,7 @@
   vars: { tsplay_topic: step }
   k8s_node: { name: <%= kube_node_name %>, kubectl: <%= kube_kubectl %>, drain: <%= kube_drain_options %>, timeout: <%= 60 * cluster_timeout_factor %> }
   delegate_to: <%= kube_other_api_host %>
-  when: kube_node_before.node !== null
+  when: kube_cordoned.found.length > 0
   # Pods without a controller would be lost. In that case the drain is skipped, and all pods keep running during the restart.
   # A caller that stops the pods anyway sets kube_stops_pods.
   failed_when:

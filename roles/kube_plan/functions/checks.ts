@@ -6,17 +6,29 @@ type ByHost = Readonly<Record<string, OpenChecks>>
 
 export const kubeOpenChecks = pure(openChecks)
 
-export const kubeCheckLabel = pure((check: Check): string => `${labelOf(check)}=true`)
+/** Returns the arguments of kube_patch that set or remove the labels of checks. */
+const labelling = (names: readonly string[], checks: readonly Check[], value: 'true' | null) => ({
+  names,
+  patch: { metadata: { labels: Object.fromEntries(checks.map((check) => [labelOf(check), value])) } },
+})
 
-/** Returns the arguments of `kubectl label nodes` that record the added checks, or none. */
-export const kubeAddedChecks = pure((open: ByHost): string[] => {
+export const kubeFailedCheck = pure((node: string, check: Check) => labelling([node], [check], 'true'))
+
+/** Records the checks that this run adds. */
+export const kubeAddedChecks = pure((open: ByHost) => {
   const nodes = Object.values(open).filter(({ added }) => added.length > 0)
-  const labels = new Set(nodes.flatMap(({ added }) => added.map(kubeCheckLabel)))
-  return [...nodes.map(({ node }) => node), ...labels]
+  return labelling(
+    nodes.map(({ node }) => node),
+    nodes.flatMap(({ added }) => added),
+    'true',
+  )
 })
 
-/** Returns the arguments that remove the labels of the checks from the hosts that have passed, or none. */
-export const kubePassedChecks = pure((open: ByHost, passed: Hosts, checks: readonly Check[]): string[] => {
-  const nodes = passed.flatMap((host) => open[host]?.node ?? [])
-  return nodes.length > 0 ? [...nodes, ...checks.map((check) => `${labelOf(check)}-`)] : []
-})
+/** Removes the labels of the checks from the hosts that have passed. */
+export const kubePassedChecks = pure((open: ByHost, passed: Hosts, checks: readonly Check[]) =>
+  labelling(
+    passed.flatMap((host) => open[host]?.node ?? []),
+    checks,
+    null,
+  ),
+)

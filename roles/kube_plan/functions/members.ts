@@ -79,12 +79,4 @@ export const kubeIsOurs = pure((result: InstallationResult, distribution: Distri
 
 export const kubeSpareConfigMap = pure(spareConfigMap)
 
-/** Returns the command that prints a ConfigMap of tsplay, or nothing if there is none. */
-export const kubeReadConfigMap = pure(
-  (kubectl: readonly string[], name: string, factor: number): string[] => [
-    ...[...kubectl, 'get', 'configmap', name, '-n', 'kube-system', '-o', 'json', '--ignore-not-found'],
-    `--request-timeout=${10 * factor}s`,
-  ],
-)
-
 export const kubeHostList = pure((hosts: Hosts | null): string => hostList(hosts ?? [], { isWhole: true }))

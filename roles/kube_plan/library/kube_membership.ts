@@ -61,12 +61,11 @@ export const kubeMembershipModule = defineControl({
       .describe('Whether each reachable host has an installation.'),
     spares: z
       .looseObject({
-        rc: int.optional().describe('The exit code of kubectl.'),
-        stdout: z.string().optional().describe('Its output.'),
+        json: z.string().nullish().describe('The ConfigMap, or null if it cannot be read.'),
       })
       .nullable()
       .default({})
-      .transform((answer) => (answer ? readSpares(answer) : withoutApi))
+      .transform((answer) => (answer ? readSpares(answer.json) : withoutApi))
       .describe('The result of reading the ConfigMap `tsplay-spares`, or null if the API is down.'),
     untouched: z.array(text).default([]).describe('The empty hosts on which no join has begun.'),
     leaving: z.string().default('').describe('The ConfigMap `tsplay-leaving`, as JSON.'),

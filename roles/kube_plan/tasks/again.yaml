@@ -10,9 +10,7 @@
   register: kube_pod_list
 
 - name: Ask each API server for the deprecated APIs in use
-  inspect:
-    script: '"$@" | grep -E "^(apiserver_requested_deprecated_apis|process_start_time_seconds)" || true'
-    argv: <%= [...kube_kubectl_argv, 'get', '--raw=/metrics', `--request-timeout=${30 * cluster_timeout_factor}s`] %>
+  kube_api_metrics: { kubectl: <%= kube_kubectl %>, timeout: <%= 30 * cluster_timeout_factor %> }
   delegate_to: <%= item %>
   loop: "<%= kube_plan.needs.includes('metrics') ? kube_state.answers.map(answer => answer.host) : [] %>"
   run_once: true

@@ -13,9 +13,9 @@
 
 # An addon may fail before the checks begin. A node that has not registered yet gets its label if its wait fails.
 - name: Record the checks of new nodes
-  command: { argv: "<%= [...kube_label_nodes, ...kubeAddedChecks(kube_open_checks)] %>" }
+  kube_patch: "<%= { ...kube_check_labels, ...kubeAddedChecks(kube_open_checks) } %>"
   delegate_to: <%= kube_api_host ?? kube_kubectl_host %>
   run_once: true
   changed_when: false
   failed_when: false
-  when: kubeAddedChecks(kube_open_checks).length > 0
+  when: kubeAddedChecks(kube_open_checks).names.length > 0

@@ -1,7 +1,8 @@
 import { pure } from 'tsplay'
 import { type Problem, refusal, withCode } from 'tsplay/kit'
 import { cordonLabel } from 'tsplay/roles/lib/cluster/marks.js'
-import type { LeavingNode, TaskResult } from 'tsplay/roles/lib/cluster/types.js'
+import type { LeavingNode } from 'tsplay/roles/lib/cluster/types.js'
+import type { Outcome } from 'tsplay/roles/lib/membership/outcome.js'
 import { isSeenDown } from 'tsplay/roles/lib/node/readiness.js'
 
 interface Node {
@@ -15,7 +16,6 @@ const namesOf = (nodes: readonly { readonly name: string }[]): string[] => nodes
 /** Returns the cordons that a removal owns. It never uncordons a node that someone else has cordoned. */
 export const kubeRemovalCordons = pure(
   ({ nodes, leave }: { nodes: readonly Node[]; leave: readonly Node[] }, drains: readonly Node[]) => {
-    // A run may have ended between the label and the cordon.
     const interrupted = namesOf(nodes.filter((node) => node.labels?.[cordonLabel] === 'removal'))
     return {
       own: namesOf(drains.filter(({ name, cordoned }) => !cordoned || interrupted.includes(name))),
@@ -55,12 +55,12 @@ export const kubeFailedDrains = pure(
   },
 )
 
-const keptReasons = (lines: readonly string[]): string[] =>
-  lines.flatMap((line) => /^kept (.*)/.exec(line)?.[1] ?? [])
+const keptReasons = (outcomes: readonly Outcome[]): string[] =>
+  outcomes.flatMap(({ name, outcome, reason }) => (outcome === 'kept' ? `${name} ${reason}` : []))
 
 /** Refuses a join if the removal of a former node has failed. */
-export const kubeKeptNodes = pure((lines: readonly string[]): Problem[] =>
-  keptReasons(lines).map((reason) =>
+export const kubeKeptNodes = pure((outcomes: readonly Outcome[]): Problem[] =>
+  keptReasons(outcomes).map((reason) =>
     withCode(
       'node-kept',
       refusal(`the host cannot join, and keeps its data: kept ${reason}`, {
@@ -71,20 +71,20 @@ export const kubeKeptNodes = pure((lines: readonly string[]): Problem[] =>
   ),
 )
 
-/** Parses the output of a distribution's step `leave`, one line for each node. Check mode assumes that all nodes leave. */
+/** Sums up the result of a distribution's step `leave`. Check mode assumes that all nodes leave. */
 export const kubeRemovalOutcome = pure(
   (
     leave: readonly LeavingNode[],
     cordoned: readonly string[],
-    output: TaskResult | undefined,
+    result: { readonly nodes?: readonly Outcome[] } | undefined,
     isCheck: boolean,
   ) => {
-    const lines = isCheck ? leave.map(({ name }) => `gone ${name}`) : (output?.stdout_lines ?? [])
-    const names = lines.flatMap((line) => /^(?:gone|absent) (\S+)/.exec(line)?.[1] ?? [])
+    const outcomes = isCheck ? [] : (result?.nodes ?? [])
+    const names = namesOf(isCheck ? leave : outcomes.filter(({ outcome }) => outcome !== 'kept'))
     return {
       names,
       nodes: leave.filter(({ name }) => names.includes(name)),
-      reasons: keptReasons(lines),
+      reasons: keptReasons(outcomes),
       uncordon: cordoned.filter((name) => !names.includes(name)),
     }
   },

@@ -16,21 +16,13 @@
 - name: Remove the nodes
   vars: { tsplay_topic: step }
   block:
-    # If this run is killed between two tasks, the label lets a later run recognize and undo the cordon.
-    # `own` leaves out the nodes that someone else has cordoned.
-    - name: Mark the nodes as being removed
-      k8s_node: { name: <%= item %>, labels: { tsplay.dev/cordoned: removal }, kubectl: <%= kube_kubectl %>, timeout: <%= 60 * cluster_timeout_factor %> }
-      delegate_to: <%= kube_removal.api_host %>
-      loop: <%= kube_removal_cordons.own %>
-      run_once: true
-
-    # Cordon all nodes first, so that evicted pods do not move to the next one. For a single node, the drain does this.
+    # All nodes are cordoned first, so that evicted pods do not move to the next one. If this run is killed, their label
+    # lets a later run undo that. `own` leaves out the nodes that someone else has cordoned.
     - name: Cordon the nodes
-      k8s_node: { name: <%= item %>, schedulable: false, uncordon_if_killed: <%= kube_removal_cordons.own %>, kubectl: <%= kube_kubectl %>, timeout: <%= 60 * cluster_timeout_factor %> }
+      kube_cordon: { nodes: <%= kube_removal_cordons.own %>, reason: removal, kubectl: <%= kube_kubectl %>, timeout: <%= 60 * cluster_timeout_factor %> }
       delegate_to: <%= kube_removal.api_host %>
-      loop: <%= kube_removal_cordons.own %>
       run_once: true
-      when: kube_removal_drains.length > 1
+      when: kube_removal_cordons.own.length > 0
 
     # Runs `kubectl drain` on a server: see roles/lib/kubernetes/node-plan.ts.
     - name: Drain the nodes
@@ -103,10 +95,9 @@
       when: vars.kube_leaving_stopped?.changed === true && !kube_has_left
 
     - name: Uncordon the nodes that were not removed
-      k8s_node: { name: <%= item %>, schedulable: true, labels: { tsplay.dev/cordoned: null }, kubectl: <%= kube_kubectl %>, timeout: <%= 60 * cluster_timeout_factor %> }
+      kube_cordon: { nodes: <%= kube_removal_outcome.uncordon %>, reason: null, kubectl: <%= kube_kubectl %>, timeout: <%= 60 * cluster_timeout_factor %> }
       delegate_to: <%= kube_removal.api_host %>
-      loop: <%= kube_removal_outcome.uncordon %>
-      when: "!ansible_check_mode"
+      when: "!ansible_check_mode && kube_removal_outcome.uncordon.length > 0"
       run_once: true
 
 - include_role: { name: kube_node, tasks_from: delete-pods }

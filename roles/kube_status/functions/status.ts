@@ -1,47 +1,39 @@
 import { pure } from 'tsplay'
 import type { Results as DistributionResults } from 'tsplay/roles/kube_cluster/interface.js'
 import type { Distribution } from 'tsplay/roles/lib/cluster/datastore/etcd-gateway.js'
-import type {
-  Hosts,
-  HostVars,
-  Installed,
-  NodeObject,
-  TaskResult,
-  Text,
-} from 'tsplay/roles/lib/cluster/types.js'
+import type { Hosts, HostVars, Installed, Text } from 'tsplay/roles/lib/cluster/types.js'
 import type { HostView } from 'tsplay/roles/lib/status/host.js'
+import type { ClusterItem } from 'tsplay/roles/lib/status/items.js'
 import type { HostProbe } from 'tsplay/roles/lib/status/probe.js'
 
-/** Returns the servers that responded, each with its output. */
-export const kubeStatusAnswers = pure(
-  (input: {
-    kube_status_running: Hosts
-    hostvars: HostVars<{ kube_status_query?: TaskResult; kube_status_retry?: TaskResult }>
-  }) =>
-    input.kube_status_running.flatMap((host) => {
-      const { kube_status_query: first, kube_status_retry: second } = input.hostvars[host]!
-      return [first, second].flatMap((result) => (result?.rc === 0 ? [{ host, text: result.stdout! }] : []))
-    }),
+interface Queried {
+  kube_status_query?: { items?: readonly ClusterItem[] | null }
+  kube_status_retry?: { items?: readonly ClusterItem[] | null }
+}
+
+/** Returns the nodes and pods that a server has listed, or null. */
+export const kubeStatusItems = pure(
+  (host: Text, hostvars: HostVars<Queried>): readonly ClusterItem[] | null =>
+    host === null
+      ? null
+      : (hostvars[host]!.kube_status_query?.items ?? hostvars[host]!.kube_status_retry?.items ?? null),
 )
 
-/** Parses the node names from a server's output. */
-export const kubeStatusNames = pure(({ kube_status_said: answer }: { kube_status_said?: Text }) => {
-  const { items } = JSON.parse(answer ?? '{"items":[]}') as {
-    items: readonly (NodeObject & { kind: string })[]
-  }
-  return items.filter(({ kind }) => kind === 'Node').map(({ metadata }) => metadata.name)
-})
+/** Returns the first server that has listed them, or null. */
+export const kubeStatusAnswered = pure(
+  (servers: Hosts, hostvars: HostVars<Queried>): Text =>
+    servers.find((host) => kubeStatusItems(host, hostvars) !== null) ?? null,
+)
 
-/** Whether this host runs a registered kubelet. Accepts either the node names or the server output that lists them. */
+export const kubeStatusNames = pure((items: readonly ClusterItem[] | null): string[] =>
+  (items ?? []).flatMap(({ kind, metadata }) => (kind === 'Node' ? metadata.name : [])),
+)
+
+/** Whether this host runs a registered kubelet. */
 export const kubeStatusIsNode = pure(
-  (input: {
-    kube_status_probe: { stdout: string }
-    kube_node_name: string
-    kube_status_names?: Hosts
-    kube_status_said?: Text
-  }) =>
+  (input: { kube_status_probe: { stdout: string }; kube_node_name: string; kube_status_names: Hosts }) =>
     /^state active$/m.test(input.kube_status_probe.stdout) &&
-    (input.kube_status_names ?? kubeStatusNames(input)).includes(input.kube_node_name),
+    input.kube_status_names.includes(input.kube_node_name),
 )
 
 /** Builds the `hosts` argument of the module kube_status. */
@@ -104,7 +96,7 @@ export const kubeStatusEvidence = pure(
       ...(log && { log }),
       ...tokenEvidence(input.facts[input.kube_distribution]),
       ...(input.facts[input.kube_distribution]?.unproven === 'changed' && { hasUnprovenControllers: true }),
-      ...(cache?.stdout === 'stalled' && { hasStalledCache: true }),
+      ...(cache?.stalled && { hasStalledCache: true }),
     },
     clockMs: input.facts.time.offset_ms,
     address: address ?? null,

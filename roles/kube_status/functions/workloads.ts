@@ -2,8 +2,10 @@ import { pure } from 'tsplay'
 import type { Results as VolumeResults } from 'tsplay/roles/kube_cluster/interface.js'
 import type { Variables } from 'tsplay/roles/kube_common/interface.js'
 import type { Results } from 'tsplay/roles/kube_plan/interface.js'
-import type { Hosts, HostVars, Text } from 'tsplay/roles/lib/cluster/types.js'
-import { type ClusterItem, itemsOf, podsNotRunning, podText } from 'tsplay/roles/lib/status/items.js'
+import type { Hosts, HostVars } from 'tsplay/roles/lib/cluster/types.js'
+import { claimsOf } from 'tsplay/roles/lib/kubernetes/api/fields.js'
+import type { Pod } from 'tsplay/roles/lib/kubernetes/api/kinds.js'
+import { type ClusterItem, podsNotRunning, podText } from 'tsplay/roles/lib/status/items.js'
 import type { Volume } from 'tsplay/roles/lib/volumes/volumes.js'
 
 /** A claim, and a Pending pod that uses it. */
@@ -12,24 +14,22 @@ interface Wait {
   readonly pod: string
 }
 
+type Items = readonly ClusterItem[] | null
 type Found = VolumeResults['kube_awaited_volumes']
 
 /** A pod that ran on a former installation of its node keeps the phase Running. */
-const awaitsStart = ({ status }: ClusterItem): boolean =>
+const awaitsStart = ({ status }: Pod): boolean =>
   status?.phase === 'Pending' ||
   (status?.containerStatuses ?? []).some(({ state }) =>
     /^(ContainerCreating|PodInitializing)$/.test(state?.waiting?.reason ?? ''),
   )
 
 /** Lists the claims of the pods that have not started. */
-export const kubeAwaitedClaims = pure((said: Text): Wait[] =>
-  (itemsOf(said) ?? [])
+export const kubeAwaitedClaims = pure((items: Items): Wait[] =>
+  (items ?? [])
+    .filter((item) => item.kind === 'Pod')
     .filter(awaitsStart)
-    .flatMap(({ metadata: { namespace, name: pod }, spec }) =>
-      (spec?.volumes ?? []).flatMap(({ persistentVolumeClaim: used }) =>
-        used ? { claim: `${namespace}/${used.claimName}`, pod } : [],
-      ),
-    ),
+    .flatMap((pod) => claimsOf(pod).map((claim) => ({ claim, pod: pod.metadata.name }))),
 )
 
 const awaitedVolumes = (waits: readonly Wait[], found: Found | undefined): Volume[] =>
@@ -76,8 +76,8 @@ export const kubeLostClaims = pure(
 const maxPods = 10
 
 /** Returns the lines about the pods that do not run after a repair. */
-export const kubeMissingPods = pure((said: Text): string[] => {
-  const pods = podsNotRunning(itemsOf(said) ?? []).map(podText)
+export const kubeMissingPods = pure((items: Items): string[] => {
+  const pods = podsNotRunning(items ?? []).map(podText)
   return [...pods.slice(0, maxPods), ...(pods.length > maxPods ? [`and ${pods.length - maxPods} more`] : [])]
 })
 

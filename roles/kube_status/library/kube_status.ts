@@ -4,11 +4,12 @@ import { bool, int, text } from 'tsplay/kit'
 import { hostsArgument } from 'tsplay/roles/lib/cluster/cluster-args.js'
 import { alignColumns } from 'tsplay/roles/lib/cluster/table.js'
 import { halfways } from 'tsplay/roles/lib/cluster/types.js'
+import { typed } from 'tsplay/roles/lib/plan/arguments.js'
 import type { Assessment } from 'tsplay/roles/lib/state/assessment.js'
 import { plainLine, prose, verbatim } from 'tsplay/roles/lib/status/diagnosis/text.js'
 import { shellWord } from 'tsplay/roles/lib/status/diagnosis/types.js'
 import type { HostView } from 'tsplay/roles/lib/status/host.js'
-import { itemsOf } from 'tsplay/roles/lib/status/items.js'
+import type { ClusterItem } from 'tsplay/roles/lib/status/items.js'
 import { statusOf } from 'tsplay/roles/lib/status/status.js'
 import { statusLines, statusRows } from 'tsplay/roles/lib/status/status-text.js'
 
@@ -80,7 +81,7 @@ export const kubeStatusModule = defineControl({
       .describe('Problems that earlier tasks have found, by code.'),
     warnings: z.record(z.string(), z.array(text)).default({}).describe('Warnings of earlier tasks, by code.'),
     backup_age: int.nullable().default(null).describe('Age of the newest scheduled backup, in seconds.'),
-    said: z.string().nullable().default(null).describe('Nodes and pods as JSON, from a server.'),
+    items: typed<readonly ClusterItem[]>('The result of `kube_workloads`.').nullable().default(null),
     asked: bool.default(true).describe('Whether the run includes a server.'),
     node_subnets: bool
       .default(false)
@@ -104,7 +105,7 @@ export const kubeStatusModule = defineControl({
       .describe('Where the zones of the etcd members are.'),
     etcd: bool.default(false).describe('Whether the inventory describes a cluster with etcd.'),
     members: z.array(text).default([]).describe('The servers that run etcd.'),
-    answered: text.nullable().default(null).describe('The server that `said` is from.'),
+    answered: text.nullable().default(null).describe('The server that `items` are from.'),
     assessment: z.unknown().optional().describe('The result of `kubeAssessment`.') as z.ZodType<
       Assessment | undefined
     >,
@@ -146,7 +147,7 @@ export const kubeStatusModule = defineControl({
     problems,
     warnings,
     backup_age: backupAge,
-    said,
+    items,
     asked,
     node_subnets: usesSubnets,
     min_days: minDays,
@@ -175,7 +176,7 @@ export const kubeStatusModule = defineControl({
       problems,
       warnings,
       backupAge,
-      items: itemsOf(said),
+      items,
       agentless,
       voters,
       zones,

@@ -12,21 +12,13 @@
   when: kube_status_peers.length > 1 && kube_status_peers.includes(inventory_hostname)
 
 - name: Query the cluster
-  command: { argv: <%= kube_status_request %> }
-  timeout: <%= 30 * cluster_timeout_factor %>
-  check_mode: false
-  changed_when: false
-  failed_when: false
+  kube_workloads: <%= kube_status_request %>
   when: inventory_hostname === kube_status_first_server
   register: kube_status_query
 
 - name: Query the other servers
-  command: { argv: <%= kube_status_request %> }
-  timeout: <%= 30 * cluster_timeout_factor %>
-  check_mode: false
-  changed_when: false
-  failed_when: false
-  when: kube_status_running.includes(inventory_hostname) && hostvars[kube_status_first_server].kube_status_query.rc !== 0
+  kube_workloads: <%= kube_status_request %>
+  when: kube_status_running.includes(inventory_hostname) && hostvars[kube_status_first_server].kube_status_query.items === null
   register: kube_status_retry
 
 # The survey may have met an election of etcd.
@@ -81,7 +73,7 @@
       unenforced-list: <%= kubeUnenforcedLists(ansible_play_hosts, hostvars) %>
       lost-volume: <%= kubeLostClaims(ansible_play_hosts, hostvars, kube_status_waits, vars.kube_awaited_volumes) %>
       api: "<%= kube_status_is_partial ? ['the members of the cluster could not be read: check the status again'] : [] %>"
-      unfinished-removal: <%= kubeUnfinishedRemovals(vars.kube_leaving_record?.stdout ?? '', kube_known_nodes, kube_inventory_hosts) %>
+      unfinished-removal: <%= kubeUnfinishedRemovals(vars.kube_leaving_record?.json ?? '', kube_known_nodes, kube_inventory_hosts) %>
       chart: <%= kube_status_chart_problems %>
       scheduled-backup: <%= [...kube_status_schedules.problems, ...vars.kube_status_risks?.['scheduled-backup'] ?? []] %>
     backup_age: <%= kube_status_schedules.age %>
@@ -92,7 +84,7 @@
       plain-secrets: <%= vars.kube_status_risks?.['plain-secrets'] ?? [] %>
       scheduled-backup: <%= kube_status_schedules.warnings %>
       open-overlay: <%= kubeFirewallWarnings(ansible_play_hosts, hostvars) %>
-    said: <%= kube_status_said %>
+    items: <%= kube_status_items %>
     asked: <%= kube_servers.some(host => ansible_play_hosts_all.includes(host)) %>
     node_subnets: <%= kube_networks.node_subnets %>
     agentless: <%= kube_status_members.agentless ?? [] %>

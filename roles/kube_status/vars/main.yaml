@@ -4,18 +4,20 @@ kube_status_running: >-
 kube_status_candidates: "<%= kube_answering.length > 0 ? kube_answering : kube_servers.filter(host => !hostvars[host].kube_cluster_info?.down) %>"
 kube_status_backup_dir: <%= kubeControllerPath(vars.backup_dir ?? (vars.inventory_dir ?? '.') + '/backups') %>/<%= cluster_context %>
 kube_status_first_server: <%= kube_status_running[0] ?? null %>
-# The first server that responded, and its output.
-kube_status_responses: <%= kubeStatusAnswers({ kube_status_running, hostvars }) %>
-kube_status_answered: <%= kube_status_responses[0]?.host ?? null %>
-kube_status_said: <%= kube_status_responses[0]?.text ?? null %>
-kube_status_request: "<%= [...kube_kubectl_argv, 'get', 'nodes,pods,leases', '--all-namespaces', '-o', 'json', `--request-timeout=${10 * cluster_timeout_factor}s`] %>"
+kube_status_answered: <%= kubeStatusAnswered(kube_status_running, hostvars) %>
+kube_status_items: <%= kubeStatusItems(kube_status_answered, hostvars) %>
+kube_status_request:
+  # The Leases matter only for nodes whose host is unreachable or unknown.
+  leases: <%= kube_answers.length === 0 || kube_state.nodes.some(node => !ansible_play_hosts.includes(node.host)) %>
+  kubectl: <%= kube_kubectl %>
+  timeout: <%= 10 * cluster_timeout_factor %>
 # Whether a server has answered that request, but none has listed the members for the survey.
 kube_status_is_partial: <%= kube_answers.length === 0 && kube_status_answered !== null %>
-kube_status_waits: <%= kubeAwaitedClaims(kube_status_said) %>
+kube_status_waits: <%= kubeAwaitedClaims(kube_status_items) %>
 kube_status_ignored_values: <%= hostvars[kube_status_answered ?? inventory_hostname].kube_status_traefik?.before?.warnings ?? [] %>
 kube_status_chart_problems: <%= [...hostvars[kube_status_answered ?? inventory_hostname].kube_status_charts?.problems ?? [], ...kube_status_ignored_values] %>
 kube_status_schedules: <%= kubeScheduledBackups(kube_servers, hostvars) %>
-kube_status_names: <%= kubeStatusNames({ kube_status_said }) %>
+kube_status_names: <%= kubeStatusNames(kube_status_items) %>
 # Whether this host runs a registered kubelet.
 kube_status_is_node: <%= kubeStatusIsNode({ kube_status_probe, kube_status_names, kube_node_name }) %>
 

@@ -7,7 +7,7 @@ import { labelOf } from 'tsplay/roles/lib/plan/checks.js'
 import type { Plan } from 'tsplay/roles/lib/plan/plan.js'
 import type { State } from 'tsplay/roles/lib/state/state.js'
 import { checkedNodes, unreadyNotes } from 'tsplay/roles/lib/status/network/pairs.js'
-import { type CheckedNode, podOf } from 'tsplay/roles/lib/status/network/pods.js'
+import type { CheckedNode, StartedPods } from 'tsplay/roles/lib/status/network/pods.js'
 import { connectionsOf, resultOf } from 'tsplay/roles/lib/status/network/result.js'
 
 /** A node that did not become Ready has missed the check too. */
@@ -36,14 +36,8 @@ export const kubeNetworkNodes = pure(checkedNodes)
 
 export const kubeNetworkUnready = pure(unreadyNotes)
 
-export const kubeNetworkPods = pure((nodes: readonly CheckedNode[], timeout: number) => ({
-  apiVersion: 'v1',
-  kind: 'List',
-  items: nodes.map((node, at) => podOf(node, at, timeout)),
-}))
-
 /** Maps each host to the addresses of the pods that it connects to. */
-export const kubeNetworkTargets = pure((nodes: readonly CheckedNode[], started: readonly string[]) => {
+export const kubeNetworkTargets = pure((nodes: readonly CheckedNode[], started: StartedPods) => {
   const targets: Record<string, string[]> = {}
   for (const { from, address } of connectionsOf(nodes, started))
     targets[from.host!] = [...(targets[from.host!] ?? []), address]
@@ -53,7 +47,7 @@ export const kubeNetworkTargets = pure((nodes: readonly CheckedNode[], started: 
 export const kubeNetworkResult = pure(
   (
     nodes: readonly CheckedNode[],
-    started: readonly string[],
+    started: StartedPods,
     { pod_ports: ports }: NodePorts,
     hostvars: HostVars<{ kube_network_connections?: TaskResult }>,
   ) =>

@@ -1,6 +1,9 @@
 import { defineControl, z } from 'tsplay'
 import { seconds, text } from 'tsplay/kit'
 import { portsArgument, portsText } from 'tsplay/roles/lib/cluster/ports.js'
+import type { Lists, Node } from 'tsplay/roles/lib/kubernetes/api/kinds.js'
+import { typed } from 'tsplay/roles/lib/plan/arguments.js'
+import type { Answer } from 'tsplay/roles/lib/status/verify/kubelets.js'
 import {
   isNodeCheck,
   kubeletQuestions,
@@ -14,14 +17,7 @@ import {
   serverObjects,
   verifyChecks,
 } from 'tsplay/roles/lib/status/verify/objects.js'
-import {
-  isRunning,
-  type NodeObject,
-  type PodObject,
-  planProbes,
-  type ServiceObject,
-  sortNodes,
-} from 'tsplay/roles/lib/status/verify/probes.js'
+import { isRunning, planProbes, sortNodes } from 'tsplay/roles/lib/status/verify/probes.js'
 import {
   hasEnded,
   probeProblems,
@@ -29,7 +25,6 @@ import {
   untestedChecksMessage,
 } from 'tsplay/roles/lib/status/verify/report.js'
 
-const object = z.looseObject({ kind: text })
 const args = z.strictObject({
   stage: z
     .enum(['servers', 'clients', 'result'])
@@ -41,9 +36,8 @@ const args = z.strictObject({
   checks: z.array(z.enum(verifyChecks)).describe('What to test.'),
   domain: text.default('cluster.local').describe('`cluster-domain`'),
   ports: portsArgument.describe(portsText),
-  nodes: z.array(object).describe('All nodes, from `kubectl get nodes -o json`.'),
-  objects: z.array(object).default([]).describe('The existing pods and services of the namespace.'),
-  answers: z.array(z.string()).default([]).describe('The answers to `questions`.'),
+  nodes: typed<readonly Node[]>('All nodes, from `kube_list`.'),
+  found: typed<Lists & { answers?: readonly Answer[] }>('The last result of `kube_verify_pods`.').default({}),
   runtimes: z
     .record(z.string(), z.string())
     .default({})
@@ -58,21 +52,20 @@ export const kubeVerifyModule = defineControl({
     description:
       'Returns `objects`, which must be created next, `questions` for the kubelets, and `problems` and `lines`, lists of texts. The role `kube_verify` runs the test. Changes nothing.',
     examples: [
-      '- kube_verify:\n    stage: servers\n    namespace: verify\n    image: busybox\n    checks: [pods]\n    ports: <%= kube_ports %>\n    nodes: <%= fromJson(nodes.stdout).items %>\n  register: plan',
+      '- kube_verify:\n    stage: servers\n    namespace: verify\n    image: busybox\n    checks: [pods]\n    ports: <%= kube_ports %>\n    nodes: <%= found.nodes %>\n  register: plan',
     ],
   },
   args,
   readOnly: true,
-  run({ stage, checks, domain, ports, answers, runtimes, ...given }) {
+  run({ stage, checks, domain, ports, nodes, runtimes, ...given }) {
     const setup = { namespace: given.namespace, image: given.image }
-    const nodes = given.nodes as unknown as NodeObject[]
-    const pods = given.objects.filter(({ kind }) => kind === 'Pod') as unknown as PodObject[]
+    const { pods = [], services = [], answers = [] } = given.found
     const podsOfApp = (app: string) => pods.filter(({ metadata }) => metadata.labels?.app === app)
     const { ready, notReady } = sortNodes(nodes)
     if (stage === 'servers')
       return { fields: { objects: serverObjects(setup, ready), questions: [], problems: [] } }
 
-    const service = given.objects.find(({ kind }) => kind === 'Service') as unknown as ServiceObject
+    const service = services[0]!
     const servers = podsOfApp('server')
     const network = checks.filter((check): check is NetworkCheck => !isNodeCheck(check))
     const probes = planProbes(network, { nodes, pods: servers, service, domain })

@@ -1,22 +1,18 @@
 - name: Read the nodes
-  command: { argv: "<%= [...kube_verify_kubectl, 'get', 'nodes', '-o', 'json'] %>" }
-  check_mode: false
-  changed_when: false
+  kube_list: { resource: nodes, required: true, kubectl: <%= kube_kubectl %>, timeout: <%= 20 * cluster_timeout_factor %> }
   register: kube_verify_nodes
 
 - name: Refuse to delete a namespace of the user
   when: cluster_verify_namespace !== 'tsplay-verify'
   block:
     - name: Read the test namespace
-      command: { argv: "<%= [...kube_verify_kubectl, 'get', 'namespace', cluster_verify_namespace, '--ignore-not-found', '-o', 'json'] %>" }
-      check_mode: false
-      changed_when: false
+      kube_list: { resource: namespaces, name: <%= cluster_verify_namespace %>, required: true, kubectl: <%= kube_kubectl %>, timeout: <%= 20 * cluster_timeout_factor %> }
       register: kube_verify_found
 
     - name: Check that an earlier test made the namespace
       assert:
         code: wrong-setting
-        that: kube_verify_found.stdout === '' || fromJson(kube_verify_found.stdout).metadata.labels?.['tsplay.dev/verify'] === 'true'
+        that: kube_verify_found.namespaces.every(found => found.metadata.labels?.['tsplay.dev/verify'] === 'true')
         fail_msg: the namespace <%= cluster_verify_namespace %> exists, and the test would delete it
         setting: cluster_verify_namespace
         remedies:
@@ -38,7 +34,7 @@
   always:
     # Otherwise status.yaml would report these pods as failed until the namespace is deleted.
     - name: Delete the pods that exceeded their memory limit
-      command: { argv: "<%= [...kube_verify_kubectl, '-n', cluster_verify_namespace, 'delete', 'pods', '-l', 'app=memory', '--wait=false'] %>" }
+      kube_delete: { resource: pods, namespace: <%= cluster_verify_namespace %>, label_selector: app=memory, kubectl: <%= kube_kubectl %>, timeout: <%= 20 * cluster_timeout_factor %> }
       changed_when: false
       failed_when: false
       when: cluster_verify_checks.includes('memory')

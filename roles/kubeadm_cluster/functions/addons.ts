@@ -22,16 +22,14 @@ function lossOf(name: string, object: AddonObject | undefined, key: string): str
 
 /**
  * Returns the addons whose phases need not run, and the arguments of kube_plan_extras for the others.
- * @param listed the objects of the addons, as JSON
+ * @param items the objects of the addons
  */
 export const kubeadmAddonPlan = pure(
   (
     { cluster }: NodeSettings,
-    listed: string,
+    items: readonly AddonObject[],
     { applied, wanted, upgrades }: { applied: AddonHashes; wanted: AddonHashes; upgrades: boolean },
   ) => {
-    const parsed = JSON.parse(listed || '{"items":[]}')
-    const items: readonly AddonObject[] = parsed.items ?? [parsed]
     const found = new Map(items.map((item) => [`${item.kind} kube-system/${item.metadata.name}`, item]))
     const enabled = addons.filter(({ key }) => !cluster[key]?.disabled)
     const missing = enabled.filter(({ objects }) => !found.has(objects[0]))

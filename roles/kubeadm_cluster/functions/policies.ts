@@ -2,7 +2,6 @@ import { pure } from 'tsplay'
 import type { Hosts, HostVars } from 'tsplay/roles/lib/cluster/types.js'
 import { policySupport, type Queues } from 'tsplay/roles/lib/kubeadm/network-policies.js'
 import type { HostFacts } from 'tsplay/roles/lib/kubeadm/types.js'
-import { policyQuery } from 'tsplay/roles/lib/kubernetes/network-policies.js'
 
 type Facts = HostVars<{ facts?: Partial<HostFacts> }>
 
@@ -14,5 +13,3 @@ export const kubeadmPolicySupport = pure(
   (network: string, hasEnforcer: boolean, hosts: Hosts, hostvars: Facts) =>
     network === 'calico' ? null : policySupport(network, hasEnforcer, queuesOf(hosts, hostvars)),
 )
-
-export const kubeadmPolicyQuery = pure((): readonly string[] => policyQuery)

@@ -4,7 +4,8 @@ import type { ServerAnswer } from 'tsplay/roles/lib/cluster/cluster-view.js'
 import type { Hosts, HostVars, Settings, TaskResult } from 'tsplay/roles/lib/cluster/types.js'
 import { policyProblems } from 'tsplay/roles/lib/kubeadm/network-policies.js'
 import type { HostFacts } from 'tsplay/roles/lib/kubeadm/types.js'
-import { parsePolicies } from 'tsplay/roles/lib/kubernetes/network-policies.js'
+import type { SigningRequest } from 'tsplay/roles/lib/kubernetes/api/kinds.js'
+import type { LivePolicies } from 'tsplay/roles/lib/kubernetes/network-policies.js'
 import type { Variables as KubeadmVariables } from '../interface.js'
 import { queuesOf } from './policies.js'
 
@@ -26,8 +27,7 @@ export const kubeadmStatusMembers = pure(
   (input: {
     kube_answers: readonly ServerAnswer[]
     kubeadm_has_etcd: boolean
-    kubeadm_requests?: { stdout_lines?: readonly string[] }
-    kubeadm_policies?: { stdout_lines?: readonly string[] }
+    kubeadm_status_info?: { requests?: readonly SigningRequest[]; policies?: LivePolicies | null }
     kubeadm_pod_network?: string
     accepts_unenforced?: boolean
     kubeadm_servers: Hosts
@@ -58,9 +58,9 @@ export const kubeadmStatusMembers = pure(
     const isNode = (host: string): boolean => input.hostvars[host]!.facts.kubeadm.holds_ports
     return {
       agentless,
-      warnings: pendingRequests(input.kubeadm_requests?.stdout_lines ?? []),
+      warnings: pendingRequests(input.kubeadm_status_info?.requests ?? []),
       policies: policyProblems(
-        parsePolicies(input.kubeadm_policies?.stdout_lines ?? []),
+        input.kubeadm_status_info?.policies ?? { policies: [], hasOurs: false, images: [] },
         input.kubeadm_pod_network ?? 'flannel',
         queuesOf(input.ansible_play_hosts.filter(isNode), input.hostvars),
         input.accepts_unenforced,
@@ -77,10 +77,17 @@ export const kubeadmStatusMembers = pure(
   },
 )
 
-/** Names the kubelets whose latest request for a serving certificate is pending. Each line has TIME NAME USER CONDITIONS. */
-function pendingRequests(lines: readonly string[]): string[] {
-  const rows = lines.toSorted().map((line) => line.split(' '))
-  const latest = new Map(rows.map(([, name, user = '', condition]) => [user, condition ? null : name]))
+/** Names the kubelets whose latest request for a serving certificate is pending. */
+function pendingRequests(requests: readonly SigningRequest[]): string[] {
+  const timeOf = ({ metadata }: SigningRequest) => `${metadata.creationTimestamp} ${metadata.name}`
+  const latest = new Map(
+    requests
+      .toSorted((a, b) => timeOf(a).localeCompare(timeOf(b)))
+      .map(({ metadata, spec, status }) => [
+        spec?.username ?? '',
+        status?.conditions?.length ? null : metadata.name,
+      ]),
+  )
   const pending = [...latest].filter(([user, name]) => name && user.startsWith('system:node:'))
   if (pending.length === 0) return []
   return [

@@ -1,22 +1,13 @@
-import { defineModule, z } from 'tsplay'
-import { bool, outputLines, seconds, shellScript } from 'tsplay/kit'
+import { z } from 'tsplay'
+import { bool, outputText, seconds, shellScript } from 'tsplay/kit'
 import type { ClusterInfo } from 'tsplay/roles/lib/cluster/types.js'
-import { combineAnswers, nodeColumns } from 'tsplay/roles/lib/kubeadm/cluster-info.js'
+import { combineAnswers } from 'tsplay/roles/lib/kubeadm/cluster-info.js'
 import { type Member, readMembers, votes } from 'tsplay/roles/lib/kubeadm/members.js'
-import { kubectl, kubectlFunction, kubectlLine } from 'tsplay/roles/lib/kubernetes/args.js'
+import { list, onFailure } from 'tsplay/roles/lib/kubernetes/api/list.js'
+import { clientFor, defineReader } from 'tsplay/roles/lib/kubernetes/api/module.js'
+import { kubectl, kubectlLine } from 'tsplay/roles/lib/kubernetes/args.js'
 
-const listScript = shellScript(
-  'kubeadm-cluster-info',
-  'probe',
-  ['kubectl', 'columns', 'limit'],
-  `${kubectlFunction}if nodes=$(kube get nodes "--request-timeout=$limit" -o "jsonpath=$columns" 2>&1); then
-  sha256sum </etc/kubernetes/pki/ca.crt
-  printf '%s\\n' "$nodes"
-else
-  echo error
-  printf '%s\\n' "$nodes" | tail -n 1
-fi`,
-)
+const authorityScript = shellScript('kubeadm-authority', 'probe', [], 'sha256sum </etc/kubernetes/pki/ca.crt')
 
 const errorResult = (error: string) => ({ answered: false, error, nodes: [], agentless: [], members: [] })
 
@@ -26,7 +17,7 @@ const leaderlessVoters = (members: readonly Member[]): Pick<ClusterInfo, 'leader
     ? {}
     : { leaderless: members.flatMap(({ name, address, learner }) => (learner ? [] : { name, address })) }
 
-export const kubeadmClusterInfo = defineModule({
+export const kubeadmClusterInfo = defineReader({
   name: 'kubeadm_cluster_info',
   doc: {
     summary: 'Get the nodes of a kubeadm cluster and its etcd members',
@@ -41,28 +32,26 @@ export const kubeadmClusterInfo = defineModule({
     timeout: seconds.default(10).describe('Time limit of each request, in seconds.'),
   }),
   async probe(host, args) {
-    const { stdout } = await host.query(
-      listScript({
-        kubectl: kubectlLine(args.kubectl),
-        columns: nodeColumns,
-        limit: `${Math.ceil(args.timeout)}s`,
-      }),
-    )
-    const [head = 'error', ...lines] = outputLines(stdout)
+    const [nodes, authority] = await Promise.all([
+      list(clientFor(host, args), 'nodes').catch(onFailure(String)),
+      host.run(authorityScript({})),
+    ])
     const { members, error } = args.etcd
       ? await readMembers(host, args.timeout, kubectlLine(args.kubectl))
       : { members: [], error: null }
-    if (head === 'error')
+    if (typeof nodes === 'string')
       return {
-        ...errorResult(lines.join(' ') || 'the API server is unreachable'),
+        ...errorResult(nodes),
         down: true,
         ...leaderlessVoters(members),
       }
     if (error !== null) return errorResult(error)
-    return { answered: true, error, ca: head.slice(0, 64), members, ...combineAnswers(lines, members) }
+    return {
+      answered: true,
+      error,
+      ca: outputText(authority.stdout).slice(0, 64),
+      members,
+      ...combineAnswers(nodes, members),
+    }
   },
-  neverChanges: true,
-  diff: () => undefined,
-  apply: async () => ({}),
-  result: (_args, clusterInfo) => clusterInfo,
 })

@@ -1,41 +1,39 @@
 import { defineModule, ModuleFailure, z } from 'tsplay'
-import { bool, outputLines, path, seconds, shellScript, yesNo } from 'tsplay/kit'
-import { readCluster } from 'tsplay/roles/lib/kubeadm/adopt/cluster.js'
+import { bool, outputText, path, seconds, shellScript } from 'tsplay/kit'
+import {
+  type ClusterAnswers,
+  readCluster,
+  type SystemObject,
+} from 'tsplay/roles/lib/kubeadm/adopt/cluster.js'
 import { maskSecrets } from 'tsplay/roles/lib/kubeadm/adopt/secrets.js'
-import { emitFunctions, readTexts } from 'tsplay/roles/lib/kubeadm/node-files.js'
-import { kubectl, kubectlFunction, kubectlLine } from 'tsplay/roles/lib/kubernetes/args.js'
+import { readinessOf } from 'tsplay/roles/lib/kubernetes/api/fields.js'
+import type { Node } from 'tsplay/roles/lib/kubernetes/api/kinds.js'
+import { readKubelet } from 'tsplay/roles/lib/kubernetes/api/kubelet.js'
+import { list, onFailure } from 'tsplay/roles/lib/kubernetes/api/list.js'
+import { clientFor } from 'tsplay/roles/lib/kubernetes/api/module.js'
+import { kubectl } from 'tsplay/roles/lib/kubernetes/args.js'
+import { type Client, getManaged } from 'tsplay/roles/lib/kubernetes/client.js'
 
-const listScript = shellScript(
-  'kubeadm-cluster-settings',
+const defaultsScript = shellScript(
+  'kubeadm-defaults',
   'probe',
-  ['kubectl', 'bin', 'kubelets', 'limit', 'kubelet_limit'],
-  `# shellcheck disable=SC2317 # not all functions are called
-{
-${kubectlFunction}${emitFunctions}}
-PATH=$bin:$PATH
-# answer KEY COMMAND...
-answer() {
-  key=$1
-  shift
-  cmd_output=$("$@") || exit 1
-  printf '%s' "$cmd_output" | emit "$key"
-}
-get() {
-  kube get "--request-timeout=$limit" --namespace kube-system --output json "$@"
-}
-answer objects get --ignore-not-found --show-managed-fields \\
-  configmap/kubeadm-config configmap/kubelet-config configmap/kube-proxy deployment/coredns daemonset/kube-proxy
-answer nodes get nodes
-answer pods get pods --selector component=kube-apiserver,tier=control-plane
-answer defaults kubeadm config print init-defaults --component-configs KubeletConfiguration,KubeProxyConfiguration
-[ "$kubelets" = yes ] || exit 0
-kube get nodes "--request-timeout=$limit" --no-headers | while read -r node status _; do
-  case $status in Ready*) ;; *) continue ;; esac
-  for page in configz debug/pprof/cmdline; do
-    kube get "--request-timeout=$kubelet_limit" --raw "/api/v1/nodes/$node/proxy/$page" 2>/dev/null | emit "\${page##*/}/$node"
-  done
-done`,
+  ['bin'],
+  'PATH=$bin:$PATH kubeadm config print init-defaults --component-configs KubeletConfiguration,KubeProxyConfiguration',
 )
+
+const namespace = 'kube-system'
+const configMaps = ['kubeadm-config', 'kubelet-config', 'kube-proxy'].map((name) => `configmap/${name}`)
+
+/** Asks the kubelets of the Ready nodes. One that does not answer is left out. */
+async function readKubelets(client: Client, nodes: readonly Node[]): Promise<ClusterAnswers['kubelets']> {
+  const found: Record<string, { config: string; command: string }> = {}
+  for (const { metadata } of nodes.filter((node) => readinessOf(node) === 'True')) {
+    const read = (page: string) => readKubelet(client, metadata.name, page).catch(onFailure(() => ''))
+    const [config, command] = await Promise.all([read('configz'), read('debug/pprof/cmdline')])
+    if (config && command) found[metadata.name] = { config, command }
+  }
+  return found
+}
 
 export const kubeadmClusterSettings = defineModule({
   name: 'kubeadm_cluster_settings',
@@ -58,18 +56,19 @@ export const kubeadmClusterSettings = defineModule({
       .describe('Time limit of each request, in seconds. A kubelet gets a sixth of it.'),
   }),
   async probe(host, args) {
-    const script = listScript(
-      {
-        kubectl: kubectlLine(args.kubectl),
-        bin: args.bin,
-        kubelets: yesNo(args.kubelets),
-        limit: `${Math.ceil(args.timeout)}s`,
-        kubelet_limit: `${Math.ceil(args.timeout / 6)}s`,
-      },
-      { timeoutMs: args.timeout * 20_000 },
-    )
-    const { stdout } = await host.query(script)
-    const reading = readCluster(readTexts(outputLines(stdout)))
+    const client = clientFor(host, args)
+    const [objects, nodes, pods, defaults] = await Promise.all([
+      getManaged<SystemObject>(client, namespace, [
+        ...configMaps,
+        'deployment/coredns',
+        'daemonset/kube-proxy',
+      ]),
+      list(client, 'nodes'),
+      list(client, 'pods', { namespace, labelSelector: 'component=kube-apiserver,tier=control-plane' }),
+      host.query(defaultsScript({ bin: args.bin })),
+    ])
+    const kubelets = await readKubelets({ ...client, timeout: args.timeout / 6 }, args.kubelets ? nodes : [])
+    const reading = readCluster({ objects, nodes, pods, defaults: outputText(defaults.stdout), kubelets })
     if (reading === null)
       throw new ModuleFailure('the cluster has no ClusterConfiguration in the ConfigMap kubeadm-config')
     return maskSecrets(reading)

@@ -7,18 +7,11 @@
   block:
     # After an interrupted run, an API server that has just answered may still restart.
     - name: Read kube-proxy and CoreDNS
-      command:
-        argv: "<%= [...hostvars[kubeadm_api_host].kubeadm_kubectl_argv, 'get', ...kubeadm_addon_objects, ...kubeadm_addon_options] %>"
-      vars:
-        kubeadm_addon_objects: [daemonset/kube-proxy, configmap/kube-proxy, deployment/coredns, service/kube-dns]
-        kubeadm_addon_options:
-          [--namespace=kube-system, --ignore-not-found, --show-managed-fields, --output=json, '--request-timeout=<%= 30 * cluster_timeout_factor %>s']
+      kubeadm_addon_objects:
+        wait: <%= kubeadm_timeout / 2 %>
+        kubectl: <%= hostvars[kubeadm_api_host].kubeadm_kubectl %>
+        timeout: <%= 30 * cluster_timeout_factor %>
       delegate_to: <%= kubeadm_api_host %>
-      check_mode: false
-      changed_when: false
-      until: "!kubeadm_found_addons.failed"
-      retries: <%= Math.ceil(kubeadm_timeout / 10) %>
-      delay: 5
       register: kubeadm_found_addons
 
     - name: Compare the files of a server with the inventory
@@ -36,7 +29,7 @@
 
     - name: Select the addons to replace
       set_fact:
-        kubeadm_addon_plan: <%= kubeadmAddonPlan(hostvars[kubeadm_server].kubeadm_settings, kubeadm_found_addons.stdout, kubeadm_addon_inputs) %>
+        kubeadm_addon_plan: <%= kubeadmAddonPlan(hostvars[kubeadm_server].kubeadm_settings, kubeadm_found_addons.objects, kubeadm_addon_inputs) %>
 
     - name: Add the addons to the plan
       kube_plan_extras: <%= kubeadm_addon_plan.extras %>

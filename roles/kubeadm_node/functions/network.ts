@@ -3,6 +3,8 @@ import { pure } from 'tsplay'
 import { existsSync, fromYaml } from 'tsplay/kit'
 import { kubeControllerPath } from 'tsplay/roles/kube_common/functions/paths.js'
 import type { Text } from 'tsplay/roles/lib/cluster/types.js'
+import { addressesOf } from 'tsplay/roles/lib/kubernetes/api/fields.js'
+import type { Lists, Node } from 'tsplay/roles/lib/kubernetes/api/kinds.js'
 
 interface Container {
   name: string
@@ -66,13 +68,13 @@ export const kubeadmDefaultManifest = pure((url: string, airgapDir: Text, invent
  * @param versions the bridge plugin's response to the CNI VERSION command
  */
 export const kubeadmBridgeFiles = pure(
-  (lines: readonly string[], name: string, subnet: string, versions: string) => {
-    const nodes = lines.map((line) => line.split('|')).filter(([, pods]) => pods)
-    const podCidr = nodes.find(([each]) => each === name)?.[1]
+  (listed: readonly Node[], name: string, subnet: string, versions: string) => {
+    const nodes = listed.filter(({ spec }) => spec?.podCIDR)
+    const podCidr = nodes.find(({ metadata }) => metadata.name === name)?.spec?.podCIDR
     if (podCidr === undefined) return []
     const routes = nodes
-      .filter(([each]) => each !== name)
-      .map(([, pods, addresses]) => `${pods} ${addresses!.split(' ')[0]}\n`)
+      .filter(({ metadata }) => metadata.name !== name)
+      .map((node) => `${node.spec!.podCIDR} ${addressesOf(node, 'InternalIP')[0] ?? ''}\n`)
     const cniVersion = versions === '' || /supportedVersions.*"1\.0\.0"/.test(versions) ? '1.0.0' : '0.4.0'
     const ipam = { type: 'host-local', ranges: [[{ subnet: podCidr }]] }
     const plugins = [
@@ -88,6 +90,13 @@ export const kubeadmBridgeFiles = pure(
     ]
   },
 )
+
+/** Returns the image and the VXLAN mode of the running Calico. Both are empty without one. */
+export const kubeadmCalicoState = pure((found?: Lists): { image: string; mode: string } => {
+  const containers = found?.daemonsets?.[0]?.spec?.template?.spec?.containers ?? []
+  const mode = containers.flatMap(({ env = [] }) => env).find(({ name }) => name === 'CALICO_IPV4POOL_VXLAN')
+  return { image: containers[0]?.image ?? '', mode: mode?.value ?? '' }
+})
 
 /** Lists the images of a flannel or Calico manifest. */
 export const kubeadmManifestImages = pure((text: string): string[] => {

@@ -34,7 +34,7 @@
   register: kubeadm_stale_removal
 
 - name: Check that the stale member and node were removed
-  kube_refuse: { problems: <%= kubeKeptNodes(kubeadm_stale_removal.stdout_lines) %> }
+  kube_refuse: { problems: <%= kubeKeptNodes(kubeadm_stale_removal.nodes) %> }
   when: "!ansible_check_mode"
 
 - name: Clean up after an unfinished join

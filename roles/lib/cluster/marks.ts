@@ -1,5 +1,5 @@
-import type { KnownNode } from './cluster-view.js'
-import type { Taint } from './types.js'
+import { isSystemTaint, taintText } from '../kubernetes/api/fields.js'
+import type { Taint } from '../kubernetes/api/kinds.js'
 
 /** The label that marks a node that tsplay has cordoned. Its value is the reason. */
 export const cordonLabel = 'tsplay.dev/cordoned'
@@ -7,19 +7,9 @@ export const cordonLabel = 'tsplay.dev/cordoned'
 /** Marks a node whose pod network has not passed its check yet. */
 export const uncheckedLabel = 'tsplay.dev/unchecked'
 
-/** Kubernetes sets these taints itself, to report conditions. */
-const isCondition = ({ key }: Taint): boolean => /^node(\.cloudprovider)?\.kubernetes\.io\//.test(key)
-
+/** Formats the taints, without those that Kubernetes sets itself. */
 export const taintTexts = (taints: readonly Taint[]): string[] =>
-  taints
-    .filter((taint) => !isCondition(taint))
-    .map(({ key, value, effect }) => `${key}${value ? `=${value}` : ''}:${effect}`)
-
-/** Parses the JSON of `.metadata.labels` and `.spec.taints`. */
-export const readMarks = (labels = '', taints = ''): Required<Pick<KnownNode, 'labels' | 'taints'>> => ({
-  labels: JSON.parse(labels || '{}'),
-  taints: taintTexts(JSON.parse(taints || '[]')),
-})
+  taints.map(taintText).filter((taint) => !isSystemTaint(taint))
 
 /** Adds the taints of the distribution to those of the inventory, or to the present ones if the inventory has none. */
 export function wantedTaints(

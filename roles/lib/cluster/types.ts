@@ -70,26 +70,6 @@ export interface LoopResult<Item = unknown> extends Status {
   readonly results?: readonly (TaskResult & { readonly item: Item })[]
 }
 
-export interface Taint {
-  readonly key: string
-  readonly value?: string
-  readonly effect: string
-}
-
-/** A node, as `kubectl get nodes -o json` prints it. */
-export interface NodeObject {
-  readonly metadata: {
-    readonly name: string
-    readonly labels: Readonly<Record<string, string>>
-    readonly annotations?: Readonly<Record<string, string>>
-  }
-  readonly spec?: { readonly taints?: readonly Taint[] }
-  readonly status: {
-    readonly nodeInfo: { readonly kubeletVersion: string }
-    readonly conditions?: readonly { readonly type: string; readonly status: string }[]
-  }
-}
-
 /** A node that leaves the cluster. */
 export interface LeavingNode {
   readonly ready: boolean

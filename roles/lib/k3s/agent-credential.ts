@@ -37,7 +37,7 @@ export function credentialOf({ present, server, agent, expires }: Tokens): Crede
 
 export const nodeLabel = 'tsplay.dev/join-token-of'
 
-/** A node name can be too long for a label. k3s_cluster/files/remove.sh computes the same value. */
+/** A node name can be too long for a label. */
 export const labelOf = (node: string): string => sha256(node).slice(0, 32)
 
 export const selectorOf = (node: string): string => `${nodeLabel}=${labelOf(node)}`

@@ -2,14 +2,14 @@ import { shellScript } from 'tsplay/kit'
 import { kubectlFunction } from '../kubernetes/args.js'
 
 /**
- * Prints `nodes` or `error`, and then `members`, each before its output. Without a quorum, kubectl waits several times for
+ * Prints `nodes` or `error`, and then `members`, each before its output, through gzip. Without a quorum, kubectl waits several times for
  * its limit, so a watchdog ends it once etcd has had no leader for longer than an election takes.
  * It uses no temporary file, because the disk may be full.
  */
 export const listScript = shellScript(
   'k3s-cluster-info',
   'probe',
-  ['kubectl', 'columns', 'pki', 'limit', 'election'],
+  ['kubectl', 'pki', 'limit', 'election'],
   `request() {
   eval "exec $kubectl get \\"\\$@\\" --request-timeout=\${limit}s"
 }
@@ -28,7 +28,7 @@ ask_as_peer() (
     "--client-certificate=$pki/etcd/peer-server-client.crt" "--client-key=$pki/etcd/peer-server-client.key"
 )
 list_nodes() {
-  request nodes -o "jsonpath=$columns" 2>&1 </dev/null &
+  request --raw /api/v1/nodes 2>&1 </dev/null &
   pid=$!
   { sleep 2 && lacks_leader && sleep "$election" && lacks_leader && kill "$pid"; } >/dev/null 2>&1 </dev/null &
   watchdog=$!
@@ -53,7 +53,7 @@ list_nodes() {
     printf 'error\\n%s\\nmembers\\n' "$(printf '%s\\n' "$nodes" | tail -n 1)"
     if lacks_leader; then printf '{"members":%s}\\n' "$(ask_as_peer)"; fi
   fi
-}`,
+} | gzip -1`,
 )
 
 /** Prints the servers that respond: an agentless server has no node, and a node stays Ready for a while after k3s has stopped. */

@@ -1,64 +1,27 @@
 import type { EtcdMember, KnownNode } from '../cluster/cluster-view.js'
-import { readMarks } from '../cluster/marks.js'
+import { knownNodeOf } from '../cluster/known-node.js'
+import { conditionOf } from '../kubernetes/api/fields.js'
+import type { Node } from '../kubernetes/api/kinds.js'
 
-/** A template for `kubectl get nodes -o jsonpath=` that prints one line per node. Full node objects are about 10 KB each. */
-export const nodeColumns = [
-  '{range .items[*]}{.metadata.name}',
-  '{.spec.unschedulable}',
-  '{range .status.conditions[*]}{.type}={.status},{end}',
-  '{range .status.addresses[*]}{.address},{end}',
-  '{.metadata.labels.node-role\\.kubernetes\\.io/control-plane}',
-  '{.metadata.labels.node-role\\.kubernetes\\.io/etcd}',
-  '{.metadata.annotations.etcd\\.k3s\\.cattle\\.io/removed-node-name}',
-  '{.status.nodeInfo.kubeletVersion}',
-  '{.status.nodeInfo.machineID}',
-  '{.metadata.labels}',
-  '{.spec.taints}',
-  '{.metadata.annotations.etcd\\.k3s\\.cattle\\.io/node-address}',
-  '{.metadata.annotations.tsplay\\.dev/record}',
-  '{.metadata.creationTimestamp}',
-  '{.status.conditions[?(@.type=="Ready")].lastHeartbeatTime}{"\\n"}{end}',
-].join('{"\\t"}')
+export const etcdLabel = 'node-role.kubernetes.io/etcd'
 
-/** Parses the output of `nodeColumns`. */
-export function parseNodes(text: string): KnownNode[] {
-  return text
-    .split('\n')
-    .map((line) => line.split('\t'))
-    .filter((fields) => fields.length >= 8)
-    .map(
-      ([
-        name,
-        cordoned,
-        conditions,
-        addresses,
-        controlPlane,
-        etcd,
-        removed,
-        version,
-        machine,
-        labels,
-        taints,
-        member,
-        record,
-        created,
-        reported,
-      ]) => ({
-        name: name!,
-        cordoned: cordoned === 'true',
-        ready: conditions!.includes('Ready=True,'),
-        ...(conditions!.includes('Ready=Unknown,') && { silent: true }),
-        voter: conditions!.includes('EtcdIsVoter=True,'),
-        server: controlPlane === 'true' || etcd === 'true',
-        etcd: etcd === 'true' && removed === '',
-        version: version || null,
-        addresses: [...new Set([...addresses!.split(','), member ?? ''])].filter((address) => address !== ''),
-        ...(machine ? { machine } : {}),
-        ...(record ? { record } : {}),
-        ...(created ? { created, reported } : {}),
-        ...readMarks(labels, taints),
-      }),
-    )
+export const etcdAnnotation = (name: string): string => `etcd.k3s.cattle.io/${name}`
+
+/** Whether a Node has an etcd member, by what k3s has recorded on it. */
+export const hasMember = ({ metadata: { labels, annotations } }: Node): boolean =>
+  labels?.[etcdLabel] === 'true' && !annotations?.[etcdAnnotation('removed-node-name')]
+
+export function k3sNodeOf(node: Node): KnownNode {
+  const { labels = {}, annotations, creationTimestamp: created } = node.metadata
+  const known = knownNodeOf(node)
+  return {
+    ...known,
+    voter: conditionOf(node, 'EtcdIsVoter')?.status === 'True',
+    server: labels['node-role.kubernetes.io/control-plane'] === 'true' || labels[etcdLabel] === 'true',
+    etcd: hasMember(node),
+    addresses: [...new Set([...known.addresses, annotations?.[etcdAnnotation('node-address')] || []].flat())],
+    ...(created && { created, reported: conditionOf(node, 'Ready')?.lastHeartbeatTime ?? '' }),
+  }
 }
 
 /** Parses the etcd members from a server's `/db/info`. Returns an empty list if it has no embedded etcd or did not respond. */

@@ -1,5 +1,6 @@
 import type { KnownNode, ServerAnswer } from '../cluster/cluster-view.js'
-import { readMarks } from '../cluster/marks.js'
+import { knownNodeOf } from '../cluster/known-node.js'
+import type { Node } from '../kubernetes/api/kinds.js'
 import { isMemberOf, type Member, votes } from './members.js'
 
 /** The cluster state that one server reports. */
@@ -9,46 +10,21 @@ export interface ClusterInfo extends ServerAnswer {
   readonly ca: string
 }
 
-/** A kubectl JSONPath that prints one line per node. It prints all labels, because the control-plane label has no value. */
-export const nodeColumns = [
-  '{range .items[*]}{.metadata.name}',
-  '{.spec.unschedulable}',
-  '{.status.conditions[?(@.type=="Ready")].status}',
-  '{.status.addresses[*].address}',
-  '{.status.nodeInfo.kubeletVersion}',
-  '{.metadata.labels}',
-  '{.status.nodeInfo.machineID}',
-  '{.spec.taints}',
-  '{.metadata.annotations.tsplay\\.dev/record}{"\\n"}{end}',
-].join('{"\\t"}')
-
 /** Merges the nodes and the etcd members. Voter status comes from etcd, because a node stays Ready while its member is down. */
-export function combineAnswers(lines: readonly string[], members: readonly Member[]): ServerAnswer {
-  const rows = lines.map((line) => line.split('\t')).filter((fields) => fields.length >= 6)
+export function combineAnswers(listed: readonly Node[], members: readonly Member[]): ServerAnswer {
+  const known = listed.map(knownNodeOf)
   // A member with the name of a node is no other node's, even if that one has had its address.
-  const unnamed = members.filter((member) => !rows.some(([name]) => name === member.name))
-  const nodes = rows.map(
-    ([name = '', cordoned, ready, list = '', version, labels = '', machine, taints, record]): KnownNode => {
-      const addresses = list.split(' ').filter(Boolean)
-      const member =
-        members.find((each) => each.name === name) ??
-        unnamed.find((each) => isMemberOf(each, { name, addresses }))
-      return {
-        name,
-        addresses,
-        cordoned: cordoned === 'true',
-        ready: ready === 'True',
-        ...(ready === 'Unknown' && { silent: true }),
-        version: version || null,
-        server: member !== undefined || labels.includes('"node-role.kubernetes.io/control-plane"'),
-        etcd: member !== undefined,
-        voter: member !== undefined && votes(member),
-        ...(machine ? { machine } : {}),
-        ...(record ? { record } : {}),
-        ...readMarks(labels, taints),
-      }
-    },
-  )
+  const unnamed = members.filter((member) => !known.some(({ name }) => name === member.name))
+  const nodes = known.map((node): KnownNode => {
+    const member =
+      members.find(({ name }) => name === node.name) ?? unnamed.find((each) => isMemberOf(each, node))
+    return {
+      ...node,
+      server: member !== undefined || node.labels?.['node-role.kubernetes.io/control-plane'] !== undefined,
+      etcd: member !== undefined,
+      voter: member !== undefined && votes(member),
+    }
+  })
   const agentless = members
     .filter((member) => !nodes.some((node) => isMemberOf(member, node)))
     .map(({ id, name, address, learner, healthy }) => ({

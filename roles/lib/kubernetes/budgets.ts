@@ -1,9 +1,6 @@
-import type { KubeObject } from './manifest.js'
-import { type Labels, type Selector, selects } from './selectors.js'
-
-interface Budget extends KubeObject {
-  readonly spec?: { readonly selector?: Selector }
-}
+import { fullName } from './api/fields.js'
+import type { Budget, Metadata, Pod } from './api/kinds.js'
+import { selects } from './selectors.js'
 
 /** A pod whose eviction was blocked by a PodDisruptionBudget. */
 export interface HeldPod {
@@ -16,31 +13,26 @@ export interface HeldPod {
 /**
  * Returns the remaining pods whose eviction was blocked, each with its PodDisruptionBudgets. kubectl names only the pod.
  * @param output the stderr of `kubectl drain`
- * @param pods the pods still on the node, as printed by `kubectl get -o json`
- * @param budgets all budgets in the cluster, in the same format
+ * @param pods the pods still on the node
  */
-export function heldPods(output: string, pods: string, budgets: string): HeldPod[] {
+export function heldPods(output: string, pods: readonly Pod[], budgets: readonly Budget[]): HeldPod[] {
   const refused = new Set(
     [...output.matchAll(/error when evicting pods\/"([^"]+)" -n "([^"]+)"[^\n]*disruption ?budget/gi)].map(
       ([, name, namespace]) => `${namespace}/${name}`,
     ),
   )
-  const all = itemsOf<Budget>(budgets)
-  return itemsOf<KubeObject>(pods).flatMap((object) => {
-    const pod = `${object.metadata.namespace}/${object.metadata.name}`
-    return refused.has(pod) ? [{ pod, budgets: budgetsOf(object, all) }] : []
-  })
+  return pods.flatMap((pod) =>
+    refused.has(fullName(pod)) ? { pod: fullName(pod), budgets: budgetsOf(pod, budgets) } : [],
+  )
 }
 
 /** Returns the names of the budgets that cover a pod. */
 export function budgetsOf(
-  { metadata: { namespace, labels = {} } }: KubeObject,
+  { metadata: { namespace, labels = {} } }: { readonly metadata: Metadata },
   all: readonly Budget[],
 ): string[] {
   return all
-    .filter(
-      ({ metadata, spec }) => metadata.namespace === namespace && selects(spec?.selector, labels as Labels),
-    )
+    .filter(({ metadata, spec }) => metadata.namespace === namespace && selects(spec?.selector, labels))
     .map(({ metadata }) => metadata.name)
 }
 
@@ -51,13 +43,4 @@ export function heldText(held: readonly HeldPod[]): string {
     return `the PodDisruptionBudget${budgetNames} of pod ${pod} does not allow its eviction`
   })
   return lines.join('\n')
-}
-
-/** Parses a kubectl list. Invalid JSON yields an empty list, so that the drain error is still reported. */
-function itemsOf<T extends KubeObject>(json: string): readonly T[] {
-  try {
-    return (JSON.parse(json) as { items?: readonly T[] }).items ?? []
-  } catch {
-    return []
-  }
 }

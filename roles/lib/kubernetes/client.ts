@@ -1,7 +1,8 @@
+import { gunzipSync } from 'node:zlib'
 import { ModuleFailure, type ProbeHost } from 'tsplay'
 import { type Completed, joinWords, outputFields, outputText, readJson, shellScript } from 'tsplay/kit'
 import { type Access, accessVars, hostKubectlFunction, noAccess } from './access.js'
-import { retryFunction } from './args.js'
+import { kubectlFunction, retryFunction } from './args.js'
 import {
   isInvalid,
   isSameObject,
@@ -39,14 +40,17 @@ printf '%s\\n' "$output" | sed 's/^ *//' || exit 1
 exit "$status"`,
 )
 
+export const requestLimit = ({ timeout }: Client): string => `--request-timeout=${Math.ceil(timeout)}s`
+
 /** Runs kubectl with the objects on stdin. Does not throw on a non-zero exit code. */
 export function runKubectl(
-  { host, kubectl, access = noAccess, timeout }: Client,
+  client: Client,
   words: readonly string[],
   objects: readonly object[] = [],
 ): Promise<Completed> {
+  const { host, kubectl, access = noAccess, timeout } = client
   const readOnly = ['get', 'logs', 'api-resources'].includes(words[0]!) || words.includes('--dry-run=server')
-  const limit = readOnly ? [`--request-timeout=${Math.ceil(timeout)}s`] : []
+  const limit = readOnly ? [requestLimit(client)] : []
   // Send separate documents. To validate a List, kubectl would download the whole OpenAPI schema.
   const stdin = objects.map((object) => jsonOf(object)).join('\n')
   const use = { stdin, timeoutMs: (timeout * (objects.length + 1) + 60) * 1000 }
@@ -84,10 +88,42 @@ export async function mustKubectl(
   return completed
 }
 
+// The answer is compressed, because script output has a size limit.
+const pathScript = shellScript(
+  'read-api-path',
+  'probe',
+  ['kubectl', 'path', 'limit'],
+  `# shellcheck disable=SC2317 # retry calls it
+${kubectlFunction}${retryFunction}{ status=$({ { retry kube get --raw "$path" "$limit" 4>&- 5>&-; echo "$?" >&4; } | gzip -1 >&5; } 4>&1) || exit 1; } 5>&1
+exit "$status"`,
+)
+
+export const maxAnswerBytes = 500_000_000
+
+/** Unpacks the output of a script that has passed it through gzip. @throws ModuleFailure if it was cut */
+export function unpacked({ stdout, truncated }: Completed): Buffer {
+  if (truncated) throw tooMuch(stdout)
+  try {
+    return gunzipSync(stdout, { maxOutputLength: maxAnswerBytes })
+  } catch (error) {
+    throw new ModuleFailure(`the answer of kubectl cannot be unpacked: ${(error as Error).message}`)
+  }
+}
+
+/** Reads a path of the API, on a server. @throws ModuleFailure */
+export async function readPath(client: Client, path: string): Promise<Buffer> {
+  const values = { kubectl: client.kubectl, path, limit: requestLimit(client) }
+  const completed = await client.host.run(pathScript(values, { timeoutMs: (client.timeout * 2 + 30) * 1000 }))
+  if (completed.code !== 0) throw kubectlFailure('get', completed)
+  return unpacked(completed)
+}
+
+const tooMuch = (stdout: Buffer): ModuleFailure =>
+  new ModuleFailure(`kubectl printed too much (over ${stdout.length} bytes): select fewer objects`)
+
 /** Parses the objects that kubectl printed with `-o json`. */
 export function printedObjects({ stdout, truncated }: Completed): KubeObject[] {
-  if (truncated)
-    throw new ModuleFailure(`kubectl printed too much (over ${stdout.length} bytes): select fewer objects`)
+  if (truncated) throw tooMuch(stdout)
   const text = outputText(stdout)
   if (text === '') return []
   const printed = readJson('kubectl', text) as KubeObject
@@ -95,12 +131,28 @@ export function printedObjects({ stdout, truncated }: Completed): KubeObject[] {
 }
 
 /** Runs `kubectl get` for one kind. Returns undefined if the kind does not exist in the cluster. */
-export async function getKind(client: Client, words: readonly string[]): Promise<KubeObject[] | undefined> {
+export async function getKind<T = KubeObject>(
+  client: Client,
+  words: readonly string[],
+): Promise<T[] | undefined> {
   const completed = await runKubectl(client, ['get', ...words, '-o', 'json'])
-  if (completed.code === 0) return printedObjects(completed)
+  if (completed.code === 0) return printedObjects(completed) as T[]
   if (completed.stderr.includes("the server doesn't have a resource type")) return undefined
   throw kubectlFailure('get', completed)
 }
+
+/** Reads those of the objects that exist, with the managers of their fields. Each is named as `KIND/NAME`. */
+export const getManaged = async <T>(
+  client: Client,
+  namespace: string,
+  objects: readonly string[],
+): Promise<T[]> =>
+  (await getKind<T>(client, [
+    ...objects,
+    `--namespace=${namespace}`,
+    '--ignore-not-found',
+    '--show-managed-fields',
+  ])) ?? []
 
 /** Returns the kubectl arguments that select one object. */
 export const objectWords = (object: KubeObject): string[] => [

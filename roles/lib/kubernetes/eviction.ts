@@ -1,8 +1,9 @@
 import { ModuleFailure } from 'tsplay'
 import { outputText } from 'tsplay/kit'
+import { fullName, hasEnded, isStatic, staysOnNode } from './api/fields.js'
+import type { Budget, Pod } from './api/kinds.js'
 import { budgetsOf, heldText } from './budgets.js'
 import { type Client, getKind, kubectlFailure, runKubectl } from './client.js'
-import type { KubeObject } from './manifest.js'
 
 /** Options that control which pods a drain removes, and how. */
 export interface EvictionOptions {
@@ -13,23 +14,9 @@ export interface EvictionOptions {
   readonly terminate_grace_period?: number | undefined
 }
 
-interface Pod extends KubeObject {
-  readonly metadata: KubeObject['metadata'] & { readonly ownerReferences?: readonly { kind: string }[] }
-  readonly spec?: { readonly volumes?: readonly { readonly emptyDir?: object }[] }
-  readonly status?: { readonly phase?: string }
-}
-
-export const podName = ({ metadata }: KubeObject): string => `${metadata.namespace}/${metadata.name}`
-
-const isStatic = (pod: Pod): boolean =>
-  pod.metadata.annotations?.['kubernetes.io/config.mirror'] !== undefined
-const hasEnded = (pod: Pod): boolean => ['Succeeded', 'Failed'].includes(pod.status?.phase ?? '')
-const isDaemon = (pod: Pod): boolean =>
-  pod.metadata.ownerReferences?.some(({ kind }) => kind === 'DaemonSet') ?? false
-
 /** The plan for draining a node. The drain may start only if `obstacles` is empty. */
 export interface Eviction {
-  readonly pods: readonly KubeObject[]
+  readonly pods: readonly Pod[]
   readonly warnings: readonly string[]
   readonly obstacles: readonly string[]
 }
@@ -37,8 +24,8 @@ export interface Eviction {
 /** Classifies the pods of a node by the rules of `kubectl drain`. */
 export function planEviction(all: readonly Pod[], options: EvictionOptions): Eviction {
   const running = all.filter((pod) => !isStatic(pod) && !hasEnded(pod))
-  const daemons = running.filter(isDaemon)
-  const others = running.filter((pod) => !isDaemon(pod))
+  const daemons = running.filter(staysOnNode)
+  const others = running.filter((pod) => !staysOnNode(pod))
   const unmanaged = others.filter(({ metadata }) => !metadata.ownerReferences?.length)
   const withData = others.filter(({ spec }) => spec?.volumes?.some((volume) => volume.emptyDir))
   const groups = [
@@ -51,7 +38,7 @@ export function planEviction(all: readonly Pod[], options: EvictionOptions): Evi
   const obstacles: string[] = []
   for (const [pods, description, option, action] of groups) {
     if (pods.length === 0) continue
-    const names = pods.map(podName).join(', ')
+    const names = pods.map(fullName).join(', ')
     if (option === undefined || options[option]) warnings.push(`${action} ${description}: ${names}`)
     else obstacles.push(`${description} need delete_options.${option}: ${names}`)
   }
@@ -59,7 +46,7 @@ export function planEviction(all: readonly Pod[], options: EvictionOptions): Evi
 }
 
 /** Starts the removal of a pod. `kubectl drain` cannot be used, because it always waits. */
-export async function evict(client: Client, pod: KubeObject, options: EvictionOptions): Promise<void> {
+export async function evict(client: Client, pod: Pod, options: EvictionOptions): Promise<void> {
   const { name, namespace, uid } = pod.metadata
   const url = `/api/v1/namespaces/${namespace}/pods/${name}`
   // As in kubernetes.core, 0 selects the pod's own grace period. The UID precondition protects a new pod with the same name.
@@ -73,8 +60,8 @@ export async function evict(client: Client, pod: KubeObject, options: EvictionOp
     : await runKubectl(client, ['create', `--raw=${url}/eviction`, '-f', '-'], [eviction])
   const stderr = outputText(completed.stderr)
   if (completed.code === 0 || /\(NotFound\)|UID in (the )?precondition/.test(stderr)) return
-  if (!/disruption ?budget/i.test(stderr)) throw kubectlFailure(`eviction of ${podName(pod)}`, completed)
-  const budgets = (await getKind(client, ['poddisruptionbudgets', `--namespace=${namespace}`])) ?? []
-  const held = [{ pod: podName(pod), budgets: budgetsOf(pod, budgets) }]
+  if (!/disruption ?budget/i.test(stderr)) throw kubectlFailure(`eviction of ${fullName(pod)}`, completed)
+  const budgets = (await getKind<Budget>(client, ['poddisruptionbudgets', `--namespace=${namespace}`])) ?? []
+  const held = [{ pod: fullName(pod), budgets: budgetsOf(pod, budgets) }]
   throw new ModuleFailure(`${heldText(held)}: ${stderr}`, { held })
 }

@@ -1,18 +1,12 @@
-import { outputLines } from 'tsplay/kit'
-import { type Client, mustKubectl } from './client.js'
+import { fullName } from './api/fields.js'
+import { list } from './api/list.js'
+import { concurrent } from './api/module.js'
+import type { Client } from './client.js'
 
 /* The API accepts a NetworkPolicy also if no component enforces it. */
 
 /** The name of the objects with which tsplay runs kube-network-policies, in kube-system. */
 export const enforcerName = 'tsplay-network-policies'
-
-/** The arguments of kubectl whose output `parsePolicies` reads. */
-export const policyQuery = [
-  'get',
-  'networkpolicies.networking.k8s.io,daemonsets.apps',
-  '--all-namespaces',
-  '--output=jsonpath={range .items[*]}{.kind} {.metadata.namespace}/{.metadata.name} {.spec.template.spec.containers[*].image}{"\\n"}{end}',
-]
 
 export interface LivePolicies {
   /** The NetworkPolicies, as NAMESPACE/NAME. */
@@ -23,19 +17,20 @@ export interface LivePolicies {
   readonly images: readonly string[]
 }
 
-export function parsePolicies(lines: readonly string[]): LivePolicies {
-  const rows = lines.map((line) => line.trim().split(' '))
-  const daemonSets = rows.filter(([kind]) => kind === 'DaemonSet')
-  const others = daemonSets.filter(([, name]) => name !== `kube-system/${enforcerName}`)
+/** @throws ModuleFailure */
+export async function readPolicies(client: Client): Promise<LivePolicies> {
+  const [policies, daemonSets] = await Promise.all([
+    list(concurrent(client), 'networkpolicies', { fields: [] }),
+    list(client, 'daemonsets', { fields: ['spec.template.spec.containers.image'] }),
+  ])
+  const others = daemonSets.filter((each) => fullName(each) !== `kube-system/${enforcerName}`)
+  const containers = others.flatMap(({ spec }) => spec?.template?.spec?.containers ?? [])
   return {
-    policies: rows.flatMap(([kind, name]) => (kind === 'NetworkPolicy' ? name! : [])),
+    policies: policies.map(fullName),
     hasOurs: others.length < daemonSets.length,
-    images: others.flatMap(([, , ...images]) => images),
+    images: containers.flatMap(({ image }) => image ?? []),
   }
 }
-
-export const readPolicies = async (client: Client): Promise<LivePolicies> =>
-  parsePolicies(outputLines((await mustKubectl(client, policyQuery)).stdout))
 
 export const isKubeNetworkPolicies = (component: string): boolean =>
   component.includes('kube-network-policies')

@@ -1,26 +1,26 @@
 import { type ApplyHost, ModuleFailure } from 'tsplay'
 import { type Completed, joinWords, outputText, shellScript } from 'tsplay/kit'
+import type { Node } from './api/kinds.js'
+import { find, list, onFailure } from './api/list.js'
+import { clientFor } from './api/module.js'
 import { kubectlFunction, kubectlLine, retryFunction } from './args.js'
 import { heldPods, heldText } from './budgets.js'
-import { readNode } from './node.js'
+import { type Client, printedObjects } from './client.js'
+import { nodeInfoOf } from './node.js'
 import type { NodeArgs, NodeState } from './node-args.js'
 import type { NodeStep } from './node-plan.js'
 
+/** This runs the steps on the server, because only the server can uncordon the nodes after the controller has died. */
 const script = shellScript(
   'apply-node',
   'apply',
-  ['kubectl', 'name', 'steps', 'cordoned', 'timeout'],
+  ['kubectl', 'steps', 'cordoned'],
   `# shellcheck disable=SC2317 # retry calls it
-${kubectlFunction}${retryFunction}# shellcheck disable=SC2317 # the steps call it
-held() {
-  kube get pods --all-namespaces --field-selector "spec.nodeName=$name" -o json "--request-timeout=\${timeout}s"
-  echo '=== budgets'
-  kube get poddisruptionbudgets --all-namespaces -o json "--request-timeout=\${timeout}s"
-}
-# shellcheck disable=SC2317 # the traps call it
+${kubectlFunction}${retryFunction}# shellcheck disable=SC2317 # the traps call it
 uncordon() (
   trap '' HUP INT TERM PIPE
-  for node in $cordoned; do kube uncordon "$node" && kube label node "$node" tsplay.dev/cordoned-; done
+  # shellcheck disable=SC2086 # one word for each node
+  kube patch nodes $cordoned --type=merge '--patch={"metadata":{"labels":{"tsplay.dev/cordoned":null}},"spec":{"unschedulable":null}}'
 ) >/dev/null 2>&1
 # Uncordon in the background, because the script is killed one second after the signal.
 # shellcheck disable=SC2317 # the trap calls it
@@ -42,11 +42,8 @@ else
   # A killed controller sends no signal, so keep writing to stderr: a closed connection then raises SIGPIPE.
   trap 'kill_tree "$job"; uncordon; exit 141' PIPE
   while kill -0 "$job" 2>/dev/null; do sleep 0.1; printf ' ' >&2; done
-  wait "$job" || exit
-fi
-echo '=== node'
-retry kube get node "$name" -o json 2>/dev/null
-exit 0`,
+  wait "$job"
+fi`,
 )
 
 /** Runs the planned steps on a node. @throws ModuleFailure with the failed step and kubectl's error output */
@@ -57,22 +54,26 @@ export async function applyNode(
 ): Promise<{ node: NodeState['node']; exists: boolean; msg: string }> {
   const { name } = args
   if (steps.length === 0) throw new ModuleFailure(`the cluster has no node ${name}`)
-  const lines = steps.map(({ words, drains }, at) => {
-    const failed = `${drains ? 'held 2>/dev/null; ' : ''}exit ${at + 1}`
-    return `retry kube ${joinWords(words)} >&2 || { ${failed}; }`
-  })
+  // Only a patch prints to stdout: the node, as it is afterwards.
+  const lines = steps.map(
+    ({ words }, at) =>
+      `retry kube ${joinWords(words)} ${words[0] === 'patch' ? '-o json' : '>&2'} || exit ${at + 1}`,
+  )
   const maxSeconds = (args.drain?.timeout ?? 0) + args.timeout * (steps.length + 3) + 60
   const values = {
     kubectl: kubectlLine(args.kubectl),
-    name,
     cordoned: args.uncordon_if_killed.join(' '),
     steps: lines.join('\n'),
-    timeout: `${Math.ceil(args.timeout)}`,
   }
   const completed = await host.run(script(values, { timeoutMs: maxSeconds * 1000 }))
-  if (completed.code !== 0) throw stepFailure(args, steps[completed.code - 1], completed)
-  const json = outputText(completed.stdout).split('=== node\n')[1] ?? ''
-  const node = json.trim() === '' ? null : readNode(json)
+  const client = clientFor(host, args)
+  if (completed.code !== 0) throw await stepFailure(client, args, steps[completed.code - 1], completed)
+  const [patched] = printedObjects(completed) as readonly unknown[] as Node[]
+  const found =
+    args.state === 'absent'
+      ? undefined
+      : (patched ?? (await find(client, 'nodes', name).catch(onFailure(() => undefined))))
+  const node = found ? nodeInfoOf(found) : null
   return { node, exists: node !== null, msg: messagesOf(completed) }
 }
 
@@ -81,14 +82,22 @@ const messagesOf = ({ stderr }: Completed): string => outputText(stderr).replace
 
 const forceDrain = 'With --force-drain, a cluster command continues anyway.'
 
-function stepFailure(args: NodeArgs, step: NodeStep | undefined, output: Completed): ModuleFailure {
+async function stepFailure(
+  client: Client,
+  args: NodeArgs,
+  step: NodeStep | undefined,
+  output: Completed,
+): Promise<ModuleFailure> {
   const stderr = messagesOf(output)
   const fields = { rc: output.code, stderr }
   const printed = stderr.split('\n').slice(-8).join('\n')
   const headline = `could not ${step?.description ?? `change node ${args.name}`}`
   if (!step?.drains) return new ModuleFailure(`${headline}: ${printed}`, fields)
-  const [pods = '', budgets = ''] = outputText(output.stdout).split('=== budgets\n')
-  const held = heldPods(stderr, pods, budgets)
+  // These only explain the error of the drain, which is reported also without them.
+  const pods = await list(client, 'pods', { fieldSelector: `spec.nodeName=${args.name}` }).catch(
+    onFailure(() => []),
+  )
+  const held = heldPods(stderr, pods, await list(client, 'poddisruptionbudgets').catch(onFailure(() => [])))
   if (held.length === 0) {
     // kubectl advises its own --force.
     const advice = stderr.includes('declare no controller')

@@ -1,5 +1,7 @@
 import type { Change } from 'tsplay'
 import { deletion } from 'tsplay/kit'
+import { patchWords } from './api/change.js'
+import { isSystemTaint } from './api/fields.js'
 import type { NodeInfo } from './node.js'
 import { changesNode, type NodeArgs, type NodeState } from './node-args.js'
 
@@ -18,53 +20,47 @@ export function planNode(args: NodeArgs, { node, pods }: NodeState): Change<read
     if (args.state === 'absent' || !changesNode(args)) return undefined
     return { summary: [`change node ${name}`], requires: [`node:${name}`], data: [] }
   }
-  const steps = [
-    ...scheduleSteps(args, node, pods),
-    ...labelSteps(args, node),
-    ...taintSteps(args, node),
-    // Last, so that an annotation can record the other steps.
-    ...annotationSteps(args, node),
-    ...(args.state === 'absent'
+  const [drains, taints, patch] = [drainSteps(args, node, pods), taintSteps(args, node), patchOf(args, node)]
+  const isDeleted = args.state === 'absent'
+  const steps: NodeStep[] = [
+    ...drains,
+    ...taints,
+    // The patch follows, so that an annotation can record the other steps.
+    ...patch.steps,
+    ...(isDeleted
       ? [{ description: `delete node ${name}`, words: ['delete', 'node', name, '--wait=true'] }]
       : []),
   ]
   if (steps.length === 0) return undefined
+  const textsOf = (some: readonly NodeStep[]) => some.map(({ description }) => description)
   return {
-    summary: steps.map(({ description, words }) =>
-      words[0] === 'delete' ? deletion(`node ${name}`, 'delete') : description,
-    ),
+    summary: [
+      ...[...textsOf(drains), ...patch.cordon, ...patch.labels, ...textsOf(taints), ...patch.annotations],
+      ...(isDeleted ? [deletion(`node ${name}`, 'delete')] : []),
+    ],
     differences: [difference(args, node, pods)],
     data: steps,
   }
 }
 
-function scheduleSteps(
-  { name, drain, schedulable }: NodeArgs,
-  node: NodeInfo,
-  pods: readonly string[],
-): NodeStep[] {
-  if (drain) {
-    if (node.unschedulable && pods.length === 0) return []
-    const words = ['drain', name, `--timeout=${Math.ceil(drain.timeout)}s`]
-    if (drain.ignore_daemonsets) words.push('--ignore-daemonsets')
-    if (drain.delete_emptydir_data) words.push('--delete-emptydir-data')
-    if (drain.force) words.push('--force')
-    if (drain.disable_eviction) words.push('--disable-eviction')
-    if (drain.pod_selector) words.push(`--pod-selector=${drain.pod_selector}`)
-    if (drain.skip_wait_for_delete_timeout !== undefined)
-      words.push(`--skip-wait-for-delete-timeout=${drain.skip_wait_for_delete_timeout}`)
-    if (drain.grace_period !== undefined) words.push(`--grace-period=${drain.grace_period}`)
-    return [
-      {
-        description: `drain node ${name} (${pods.length} ${pods.length === 1 ? 'pod' : 'pods'})`,
-        words,
-        drains: true,
-      },
-    ]
-  }
-  if (schedulable === undefined || schedulable !== node.unschedulable) return []
-  const verb = schedulable ? 'uncordon' : 'cordon'
-  return [{ description: `${verb} node ${name}`, words: [verb, name] }]
+function drainSteps({ name, drain }: NodeArgs, node: NodeInfo, pods: readonly string[]): NodeStep[] {
+  if (!drain || (node.unschedulable && pods.length === 0)) return []
+  const words = ['drain', name, `--timeout=${Math.ceil(drain.timeout)}s`]
+  if (drain.ignore_daemonsets) words.push('--ignore-daemonsets')
+  if (drain.delete_emptydir_data) words.push('--delete-emptydir-data')
+  if (drain.force) words.push('--force')
+  if (drain.disable_eviction) words.push('--disable-eviction')
+  if (drain.pod_selector) words.push(`--pod-selector=${drain.pod_selector}`)
+  if (drain.skip_wait_for_delete_timeout !== undefined)
+    words.push(`--skip-wait-for-delete-timeout=${drain.skip_wait_for_delete_timeout}`)
+  if (drain.grace_period !== undefined) words.push(`--grace-period=${drain.grace_period}`)
+  return [
+    {
+      description: `drain node ${name} (${pods.length} ${pods.length === 1 ? 'pod' : 'pods'})`,
+      words,
+      drains: true,
+    },
+  ]
 }
 
 type Values = Readonly<Record<string, string | null>>
@@ -78,36 +74,35 @@ function changedKeys(wanted: Values, found: CurrentValues): string[] {
   return Object.keys(wanted).filter((key) => valueAt(found, key) !== wanted[key])
 }
 
-/** Formats the changes as kubectl arguments: `key=value` to set a key, and `key-` to remove it. */
-function valueWords(wanted: Values, found: CurrentValues): string[] {
-  return changedKeys(wanted, found).map((key) => (wanted[key] === null ? `${key}-` : `${key}=${wanted[key]}`))
-}
-
-function labelSteps({ name, labels }: NodeArgs, node: NodeInfo): NodeStep[] {
-  const words = valueWords(labels, node.labels)
-  if (words.length === 0) return []
-  return [
-    {
-      description: `label node ${name}: ${words.join(' ')}`,
-      words: ['label', 'node', name, '--overwrite', ...words],
-    },
+/** Plans one patch for the cordon, the labels and the annotations, and describes each of these. */
+function patchOf(args: NodeArgs, node: NodeInfo) {
+  const { name, drain, schedulable } = args
+  const togglesCordon = !drain && schedulable === node.unschedulable
+  const [labels, annotations] = [
+    changedKeys(args.labels, node.labels),
+    changedKeys(args.annotations, node.annotations),
   ]
+  const labelWords = labels.map((key) =>
+    args.labels[key] === null ? `${key}-` : `${key}=${args.labels[key]}`,
+  )
+  const texts = {
+    cordon: togglesCordon ? [`${schedulable ? 'uncordon' : 'cordon'} node ${name}`] : [],
+    labels: labels.length > 0 ? [`label node ${name}: ${labelWords.join(' ')}`] : [],
+    // The values of annotations can be very long, so only the diff shows them.
+    annotations: annotations.length > 0 ? [`annotate node ${name}: ${annotations.join(' ')}`] : [],
+  }
+  const only = (keys: readonly string[], values: Values) =>
+    keys.length > 0 ? Object.fromEntries(keys.map((key) => [key, values[key]])) : undefined
+  const changes = {
+    metadata: { labels: only(labels, args.labels), annotations: only(annotations, args.annotations) },
+    ...(togglesCordon && { spec: { unschedulable: schedulable ? null : true } }),
+  }
+  const description = Object.values(texts).flat().join(', and ')
+  return {
+    ...texts,
+    steps: description ? [{ description, words: patchWords('nodes', { names: [name] }, changes) }] : [],
+  }
 }
-
-function annotationSteps({ name, annotations }: NodeArgs, node: NodeInfo): NodeStep[] {
-  const words = valueWords(annotations, node.annotations)
-  if (words.length === 0) return []
-  return [
-    {
-      // List only the keys, because annotation values can be very long. The diff shows the values.
-      description: `annotate node ${name}: ${changedKeys(annotations, node.annotations).join(' ')}`,
-      words: ['annotate', 'node', name, '--overwrite', ...words],
-    },
-  ]
-}
-
-// Kubernetes manages these taints itself (not-ready, unschedulable, disk pressure, …).
-const isSystemTaint = (taint: string) => /^node(\.cloudprovider)?\.kubernetes\.io\//.test(taint)
 
 function taintSteps({ name, taints }: NodeArgs, node: NodeInfo): NodeStep[] {
   if (taints === undefined) return []

@@ -1,4 +1,5 @@
-import { ModuleFailure } from 'tsplay'
+import { addressesOf, taintText } from './api/fields.js'
+import type { Node } from './api/kinds.js'
 
 /** A summary of a Node object. */
 export interface NodeInfo {
@@ -18,52 +19,21 @@ export interface NodeInfo {
   readonly addresses: readonly string[]
 }
 
-interface RawNode {
-  readonly metadata?: {
-    readonly name?: string
-    readonly labels?: Record<string, string>
-    readonly annotations?: Record<string, string>
-  }
-  readonly spec?: {
-    readonly unschedulable?: boolean
-    readonly taints?: readonly { readonly key: string; readonly value?: string; readonly effect: string }[]
-  }
-  readonly status?: {
-    readonly conditions?: readonly { readonly type: string; readonly status: string }[]
-    readonly nodeInfo?: { readonly kubeletVersion?: string }
-    readonly addresses?: readonly { readonly address: string }[]
-  }
-}
-
-/** Parses the output of `kubectl get node NAME -o json`. @throws ModuleFailure if the output is not a node */
-export function readNode(json: string): NodeInfo {
-  const raw = parseNode(json)
+export function nodeInfoOf(node: Node): NodeInfo {
   const conditions = Object.fromEntries(
-    (raw.status?.conditions ?? []).map(({ type, status }) => [type, status]),
+    (node.status?.conditions ?? []).map(({ type, status }) => [type, status]),
   )
   const voter = conditions.EtcdIsVoter
   return {
-    name: raw.metadata?.name ?? '',
+    name: node.metadata.name,
     ready: conditions.Ready === 'True',
-    version: raw.status?.nodeInfo?.kubeletVersion ?? '',
+    version: node.status?.nodeInfo?.kubeletVersion ?? '',
     conditions,
-    unschedulable: raw.spec?.unschedulable === true,
-    labels: raw.metadata?.labels ?? {},
-    annotations: raw.metadata?.annotations ?? {},
-    taints: (raw.spec?.taints ?? []).map(
-      ({ key, value, effect }) => `${key}${value ? `=${value}` : ''}:${effect}`,
-    ),
+    unschedulable: node.spec?.unschedulable === true,
+    labels: node.metadata.labels ?? {},
+    annotations: node.metadata.annotations ?? {},
+    taints: (node.spec?.taints ?? []).map(taintText),
     voter: voter === undefined ? null : voter === 'True',
-    addresses: (raw.status?.addresses ?? []).map(({ address }) => address),
+    addresses: addressesOf(node),
   }
-}
-
-function parseNode(json: string): RawNode {
-  try {
-    const value: unknown = JSON.parse(json)
-    if (typeof value === 'object' && value !== null && 'metadata' in value) return value as RawNode
-  } catch {
-    // Fall through to the error below, which quotes the output.
-  }
-  throw new ModuleFailure(`kubectl printed no node: ${json.slice(0, 200)}`)
 }

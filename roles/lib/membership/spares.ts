@@ -28,20 +28,15 @@ export const withoutApi: SpareRecord = unknown(
   'Repeat the command once the cluster runs',
 )
 
-/** The result of kubectl. Its output is empty if the ConfigMap does not exist. */
-export interface SpareAnswer {
-  readonly rc?: number | undefined
-  readonly stdout?: string | undefined
-}
-
 const parseHosts = (text: string): Hosts => z.array(z.string()).parse(JSON.parse(text))
 
-export function readSpares({ rc = 0, stdout = '' }: SpareAnswer): SpareRecord {
+/** @param json the ConfigMap, an empty text if there is none, or null if it cannot be read */
+export function readSpares(json: string | null = ''): SpareRecord {
   const name = 'the ConfigMap kube-system/tsplay-spares'
-  if (rc !== 0) return unknown(`${name} cannot be read`, 'Repeat the command')
-  if (stdout.trim() === '') return { hosts: [] }
+  if (json === null) return unknown(`${name} cannot be read`, 'Repeat the command')
+  if (json === '') return { hosts: [] }
   try {
-    const { format, hosts, reserve } = JSON.parse(stdout).data
+    const { format, hosts, reserve } = JSON.parse(json).data
     return Number(format) > 1
       ? unknown(`${name} has the format ${format}`, 'Use the newer version of tsplay that wrote it')
       : { hosts: parseHosts(hosts), ...(reserve && { reserve: parseHosts(reserve) }) }

@@ -82,7 +82,7 @@ function membersOf({ assessment, agentless = [] }: StatusRequest): readonly { re
 export function statusOf(request: StatusRequest) {
   const { cluster, items, asked, now } = request
   const inventory = inventoryOf(request)
-  const listed = items?.filter(({ kind }) => kind === 'Node').map((item) => nodeOf(item, request))
+  const listed = items?.filter((item) => item.kind === 'Node').map((item) => nodeOf(item, request))
   const nodes = listed ? matchHosts(listed, inventory) : null
   const checked = request.hosts.map((view) => hostOf(view, nodes, request))
   const hosts = checked.map(({ status }) => status)

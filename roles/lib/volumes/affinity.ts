@@ -1,14 +1,4 @@
-interface Requirement {
-  readonly key: string
-  readonly operator: string
-  readonly values?: readonly string[]
-}
-
-/** A term of a node selector. A node must meet all requirements of one term. */
-export interface Term {
-  readonly matchExpressions?: readonly Requirement[]
-  readonly matchFields?: readonly Requirement[]
-}
+import type { Requirement, Term } from '../kubernetes/api/kinds.js'
 
 interface Labelled {
   readonly name: string

@@ -1,22 +1,5 @@
-import { isZonal, meetsAffinity, namedNodes, type Term } from './affinity.js'
-
-/** The fields of a PersistentVolume that locate its data. */
-export interface PersistentVolume {
-  readonly metadata: {
-    readonly name: string
-    readonly creationTimestamp?: string
-    readonly annotations?: Readonly<Record<string, string>>
-  }
-  readonly spec: {
-    readonly claimRef?: { readonly namespace?: string; readonly name: string }
-    readonly persistentVolumeReclaimPolicy?: string
-    readonly nodeAffinity?: { readonly required?: { readonly nodeSelectorTerms: readonly Term[] } }
-    readonly local?: { readonly path: string }
-    readonly hostPath?: { readonly path: string }
-    readonly csi?: { readonly driver: string; readonly volumeHandle: string }
-  }
-  readonly status?: { readonly phase?: string }
-}
+import type { PersistentVolume, Term } from '../kubernetes/api/kinds.js'
+import { isZonal, meetsAffinity, namedNodes } from './affinity.js'
 
 /** The fields of a Longhorn replica that tell whether it has the data. */
 export interface Replica {

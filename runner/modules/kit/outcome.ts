@@ -72,9 +72,9 @@ export function timing(startMs: number, endMs: number) {
 }
 
 /** Parses a program's output as JSON. @throws ModuleFailure if it is invalid or exceeds the limits */
-export function readJson(program: string, text: string): unknown {
+export function readJson(program: string, text: string, lengthLimit?: number): unknown {
   try {
-    return parseLimitedJson(text)
+    return parseLimitedJson(text, lengthLimit)
   } catch (error) {
     if (error instanceof JsonLimitError)
       throw new ModuleFailure(`the JSON of ${program} cannot be read: ${error.message}`)

@@ -146,12 +146,16 @@ const certificatesOf = (servers: 1 | 3): Command => ({
   }),
 })
 
+/** A server refuses this request for seconds after its start. */
+const encryptionStatus =
+  'for _ in $(seq 20); do k3s secrets-encrypt status -o json && break; systemctl is-active -q k3s || break; sleep 1; done'
+
 const encryptionOf = (servers: 1 | 3): Command => ({
   servers,
   named: /Secrets is unfinished/,
   prepare: async (cluster) => ({
     words: playbook('secrets-encryption', 'rotate=true'),
-    effect: await changesOf(() => onEach(cluster, cluster.servers, 'k3s secrets-encrypt status -o json')),
+    effect: await changesOf(() => onEach(cluster, cluster.servers, encryptionStatus)),
   }),
 })
 

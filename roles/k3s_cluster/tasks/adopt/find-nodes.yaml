@@ -1,16 +1,14 @@
 # Without K3S_DATA_DIR, k3s would unpack its binaries into the default data directory.
 - name: Read the nodes of the cluster
-  inspect:
-    script: K3S_DATA_DIR=$2 exec "$1" kubectl get nodes -o json --request-timeout=<%= 30 * cluster_timeout_factor %>s
-    argv: [<%= k3s_binary_path %>, <%= k3s_data_dir %>]
-  failed_when: false
+  kube_list: { resource: nodes, required: false, kubectl: <%= k3s_kubectl %>, timeout: <%= 30 * cluster_timeout_factor %> }
+  environment: { K3S_DATA_DIR: <%= k3s_data_dir %> }
   register: k3s_node_list_result
 
 - name: Check that the server answers
   assert:
     code: api
-    that: k3s_node_list_result.rc === 0
-    fail_msg: "the API server is unreachable on <%= inventory_hostname %>: <%= k3s_node_list_result.stderr_lines.at(-1) ?? '' %>"
+    that: k3s_node_list_result.error === undefined
+    fail_msg: "the API server is unreachable on <%= inventory_hostname %>: <%= k3s_node_list_result.error ?? '' %>"
     remedies:
       - Start it, or name another server
     quiet: true

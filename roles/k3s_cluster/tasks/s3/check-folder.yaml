@@ -4,9 +4,7 @@
   when: k3s_found_datastore !== null && kube_answering.length > 0
   block:
     - name: Read the ID of the cluster
-      inspect:
-        script: '"$@"'
-        argv: "<%= [...k3s_kubectl_argv, 'get', 'namespace', 'kube-system', '-o', 'jsonpath={.metadata.uid}', `--request-timeout=${k3s_bucket_timeout}s`] %>"
+      kube_list: { resource: namespaces, name: kube-system, required: true, kubectl: <%= k3s_kubectl %>, timeout: <%= k3s_bucket_timeout %> }
       register: k3s_cluster_id
 
     - import_tasks: secret.yaml
@@ -16,7 +14,7 @@
     settings: <%= k3s_bucket_settings %>
     timeout: <%= k3s_bucket_timeout %>
     prefix: <%= k3sPrunedPrefix(k3s_server_settings) ?? '' %>
-    except_cluster: <%= k3s_cluster_id.stdout ?? '' %>
+    except_cluster: <%= k3s_cluster_id.namespaces?.[0]?.metadata.uid ?? '' %>
   no_log: true
   register: k3s_bucket_listing
 

@@ -16,7 +16,7 @@
   register: kube_status_log
 
 - name: Compare the cache of Secrets with the datastore
-  inspect: { src: stalled-cache.sh, argv: "<%= [k3s_unit, ...kube_kubectl_argv, `--request-timeout=${10 * cluster_timeout_factor}s`] %>" }
+  k3s_stalled_cache: { unit: <%= k3s_unit %>, kubectl: <%= kube_kubectl %>, timeout: <%= 10 * cluster_timeout_factor %> }
   when: kube_answering.includes(inventory_hostname)
   register: kube_status_cache
 

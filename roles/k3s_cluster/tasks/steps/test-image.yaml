@@ -1,9 +1,5 @@
 - name: Find an image that the cluster already uses
-  command:
-    argv: "<%= [...kube_verify_kubectl, '-n', 'kube-system', 'get', 'configmap', 'local-path-config', '-o', 'yaml'] %>"
-  check_mode: false
-  changed_when: false
-  failed_when: false
+  kube_list: { resource: configmaps, namespace: kube-system, name: local-path-config, required: false, kubectl: <%= kube_kubectl %>, timeout: <%= 20 * cluster_timeout_factor %> }
   register: k3s_verify_storage
 
 - name: Choose the test image

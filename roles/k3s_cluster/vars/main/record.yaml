@@ -17,7 +17,6 @@ k3s_default_port: 6443
 k3s_default_name: k3s-ansible
 
 k3s_kubectl: <%= k3s_binary_path %> kubectl
-k3s_kubectl_argv: [<%= k3s_binary_path %>, kubectl]
 k3s_kubectl_host: >-
   <%= k3s_api_servers.includes(inventory_hostname) ? inventory_hostname : k3s_live_api_servers[0] ?? k3s_api_servers[0] ?? k3s_first_server %>
 k3s_unit: >-

@@ -6,12 +6,14 @@
 
 # A server that has already loaded the cluster's keys needs no restart. Query the first server, because the others may be down.
 - name: Read which keys each server has loaded
-  command:
-    argv: [<%= k3s_binary_path %>, kubectl, get, nodes, -l, node-role.kubernetes.io/control-plane=true, -o, json]
+  kube_list:
+    resource: nodes
+    label_selector: node-role.kubernetes.io/control-plane=true
+    fields: [metadata.annotations]
+    required: true
+    kubectl: <%= k3s_kubectl %>
+    timeout: <%= 30 * cluster_timeout_factor %>
   delegate_to: <%= k3s_encryption_primary %>
-  timeout: <%= 30 * cluster_timeout_factor %>
-  check_mode: false
-  changed_when: false
   when: "!k3s_encryption_step.configure"
   register: k3s_encryption_nodes
 

@@ -2,7 +2,7 @@
   vars: { kube_dns_stage: found }
 
 - name: Plan the wait of an earlier run
-  when: kube_dns_is_unchecked
+  when: kube_dns_read.plan.isUnchecked
   block:
     - name: Repeat the wait for the replicas
       vars: { tsplay_topic: step }
@@ -13,35 +13,33 @@
       when: ansible_check_mode
 
 - name: Record the wait for the replicas
-  command: { argv: "<%= [...kube_dns_annotate, 'tsplay.dev/unchecked=replicas'] %>" }
+  kube_patch: "<%= { ...kube_dns_deployment, patch: { metadata: { annotations: { 'tsplay.dev/unchecked': 'replicas' } } } } %>"
   delegate_to: <%= kube_api_host %>
   changed_when: false
-  when: "!ansible_check_mode && (!kube_dns_plan.stages.includes('settled') || kube_dns_plan.surplus.length > 0)"
+  when: "!ansible_check_mode && (!kube_dns_read.plan.stages.includes('settled') || kube_dns_read.plan.surplus.length > 0)"
 
 - name: Set the number of replicas of CoreDNS
-  vars: { tsplay_changes: [change the number of replicas of CoreDNS] }
-  command: { argv: "<%= [...kube_dns_kubectl, 'scale', 'deployment/coredns', `--replicas=${item}`] %>" }
-  loop: <%= [kube_dns_plan.replicas] %>
+  kube_patch: "<%= { ...kube_dns_deployment, patch: { spec: { replicas: item } }, summary: 'change the number of replicas of CoreDNS' } %>"
+  loop: <%= [kube_dns_read.plan.replicas] %>
   delegate_to: <%= kube_api_host %>
-  when: "!kube_dns_plan.stages.includes('scaled')"
+  when: "!kube_dns_read.plan.stages.includes('scaled')"
 
 - include_tasks: read.yaml
   vars: { kube_dns_stage: settled }
-  when: "!ansible_check_mode && !kube_dns_plan.stages.includes('settled')"
+  when: "!ansible_check_mode && !kube_dns_read.plan.stages.includes('settled')"
 
 - name: Move replicas of CoreDNS to the nodes without one
-  vars: { tsplay_changes: [move replicas of CoreDNS] }
-  command: { argv: "<%= [...kube_dns_kubectl, 'delete', 'pod', '--wait=false', '--ignore-not-found', ...kube_dns_plan.surplus] %>" }
+  kube_delete: "<%= { ...kube_dns_request, resource: 'pods', names: kube_dns_read.plan.surplus, summary: 'move replicas of CoreDNS' } %>"
   delegate_to: <%= kube_api_host %>
-  when: kube_dns_plan.surplus.length > 0
+  when: kube_dns_read.plan.surplus.length > 0
   register: kube_dns_moved
 
 - include_tasks: read.yaml
   vars: { kube_dns_stage: ready }
-  when: "!ansible_check_mode && (kube_dns_is_unchecked || kube_dns_moved.changed)"
+  when: "!ansible_check_mode && (kube_dns_read.plan.isUnchecked || kube_dns_moved.changed)"
 
 - name: Record that the replicas are ready
-  command: { argv: "<%= [...kube_dns_annotate, 'tsplay.dev/unchecked-'] %>" }
+  kube_patch: "<%= { ...kube_dns_deployment, patch: { metadata: { annotations: { 'tsplay.dev/unchecked': null } } } } %>"
   delegate_to: <%= kube_api_host %>
   changed_when: false
-  when: "!ansible_check_mode && kube_dns_is_unchecked"
+  when: "!ansible_check_mode && kube_dns_read.plan.isUnchecked"

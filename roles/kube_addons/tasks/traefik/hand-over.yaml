@@ -8,17 +8,20 @@
   block:
     # If k3s rejects them, kube_addons writes them.
     - name: Wait until k3s has applied them
-      command: { argv: "<%= [...kube_kubectl_argv, 'get', ...kube_traefik_addon, '-o', 'jsonpath={.spec.checksum}'] %>" }
+      kube_list: { resource: addons, namespace: kube-system, name: <%= kube_traefik_addon %>, required: false, kubectl: <%= kube_kubectl %>, timeout: <%= 30 * cluster_timeout_factor %> }
       register: kube_traefik_applied
-      until: kube_traefik_applied.stdout !== '' || kube_traefik_applied.attempts >= cluster_timeout_factor * 20
+      until: ansible_check_mode || Boolean(kube_traefik_applied.addons?.[0]?.spec?.checksum) || kube_traefik_applied.attempts >= cluster_timeout_factor * 20
       retries: <%= 20 * cluster_timeout_factor %>
       delay: 1
-      changed_when: false
-      failed_when: false
 
     - name: Delete their file
       file: { path: <%= kube_traefik_file %>, state: absent }
 
     - name: Delete its Addon
-      vars: { tsplay_changes: [delete the Addon of the values of Traefik] }
-      command: { argv: "<%= [...kube_kubectl_argv, 'delete', ...kube_traefik_addon] %>" }
+      kube_delete:
+        resource: addons
+        namespace: kube-system
+        names: [<%= kube_traefik_addon %>]
+        summary: delete the Addon of the values of Traefik
+        kubectl: <%= kube_kubectl %>
+        timeout: <%= 30 * cluster_timeout_factor %>

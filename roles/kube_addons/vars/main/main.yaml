@@ -47,4 +47,4 @@ k3s_addons_problems:
 
 # A run that changes the nodes of an existing cluster finishes them before it fails for a download.
 kube_defers_failures: <%= kubeChangesNodes(vars.kube_plan, vars.kube_membership) && !kubeCreatesCluster(vars.kube_plan) %>
-kube_failed_downloads: <%= kubeFailedDownloads(vars.k3s_addons_fetched, vars.k3s_addons_record.stdout) %>
+kube_failed_downloads: <%= kubeFailedDownloads(vars.k3s_addons_fetched, vars.k3s_addons_record.json) %>

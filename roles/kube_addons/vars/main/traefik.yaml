@@ -10,4 +10,4 @@ kube_traefik_host: <%= kube_api_host ?? kube_traefik_servers[0] ?? inventory_hos
 kube_traefik_file: <%= kube_data_dir %>/server/manifests/<%= kubeFirstConfigsFile() %>
 kube_traefik_first_configs: >-
   <%= kubeFirstConfigs(kube_traefik_charts, vars.k3s_release, kube_traefik_configs, kube_traefik_file_configs) %>
-kube_traefik_addon: [addons.k3s.cattle.io, "<%= kubeFirstConfigsFile().split('.')[0] %>", --namespace=kube-system, --ignore-not-found]
+kube_traefik_addon: <%= kubeFirstConfigsFile().split('.')[0] %>

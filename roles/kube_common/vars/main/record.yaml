@@ -21,9 +21,8 @@ kube_external_database: <%= vars[kube_distribution + '_external_database'] %>
 kube_is_node: <%= vars[kube_distribution + '_is_node'] %>
 kube_node_name: <%= vars[kube_distribution + '_node_name'] %>
 
-# kubectl as a command line and as a list, and the server that runs it for this host.
+# The command that starts kubectl, and the server that runs it for this host.
 kube_kubectl: <%= vars[kube_distribution + '_kubectl'] %>
-kube_kubectl_argv: <%= vars[kube_distribution + '_kubectl_argv'] %>
 kube_kubectl_host: <%= vars[kube_distribution + '_kubectl_host'] %>
 
 # This host's service, and all services that the distribution may install.

@@ -2,7 +2,7 @@
   vars: { kubeconfig: <%= k3s_person_file %> }
 
 - name: Reuse the existing certificate, or generate a key
-  set_fact: { k3s_person_key: "<%= k3sPersonKey(k3s_person, k3s_person_objects, fromYaml(k3s_kubeconfig_now.text ?? '') ?? {}, k3s_person_context) %>" }
+  set_fact: { k3s_person_key: "<%= k3sPersonKey(k3s_person, k3s_person_found.objects, fromYaml(k3s_kubeconfig_now.text ?? '') ?? {}, k3s_person_context) %>" }
   no_log: true
 
 - name: Report that a certificate would be requested
@@ -27,48 +27,29 @@
 - name: Get a certificate
   when: k3s_person_key.key !== null && !ansible_check_mode && !kube_signs_person
   block:
-    - name: Build the request
-      kube_person_signing_request: { request: <%= k3s_person %>, key: <%= k3s_person_key.key %> }
-      no_log: true
-      register: kube_person_signing
-
-    - name: Request a certificate
-      command:
-        argv: "<%= [...k3s_person_kubectl, 'create', '--validate=false', '--output=name', '--filename=-'] %>"
-        stdin: <%= toJson(kube_person_signing.object) %>
-      register: k3s_person_requested
-
-    - name: Approve the request
-      command: { argv: "<%= [...k3s_person_kubectl, 'certificate', 'approve', k3s_person_requested.stdout] %>" }
-
-    - name: Wait for the certificate
-      command: { argv: "<%= [...k3s_person_kubectl, 'get', k3s_person_requested.stdout, '--output=jsonpath={.status.certificate}'] %>" }
-      changed_when: false
-      failed_when: false
-      until: k3s_person_signed.stdout !== ''
-      retries: <%= cluster_api_timeout %>
-      delay: 1
+    - name: Let the cluster sign a certificate
+      kube_person_signing:
+        request: <%= k3s_person %>
+        key: <%= k3s_person_key.key %>
+        wait: <%= cluster_api_timeout %>
+        kubectl: <%= kube_kubectl %>
+        timeout: <%= 30 * cluster_timeout_factor %>
       register: k3s_person_signed
 
     - name: Check that the certificate was issued
       assert:
         code: user-access
-        that: k3s_person_signed.stdout !== ''
+        that: k3s_person_signed.certificate !== null
         fail_msg: the cluster has not signed the request in time, so no access was given
         remedies: [{ text: Check kube-controller-manager, command: status }]
         quiet: true
-  always:
-    - name: Delete the request
-      command: { argv: "<%= [...k3s_person_kubectl, 'delete', k3s_person_requested.stdout, '--ignore-not-found'] %>" }
-      changed_when: false
-      when: vars.k3s_person_requested?.rc === 0
 
 - name: Store the certificate
   when: k3s_person_certificate !== null
   block:
     # Record the certificate before writing the key: revoking access needs the groups of every usable certificate.
     - name: Record the groups and the expiry of the certificate
-      k8s_manifest: { definition: "<%= k3sPersonRecord(k3s_person, k3s_person_objects, k3s_person_certificate) %>", kubectl: <%= kube_kubectl %>, timeout: <%= 60 * cluster_timeout_factor %> }
+      k8s_manifest: { definition: "<%= k3sPersonRecord(k3s_person, k3s_person_found.objects, k3s_person_certificate) %>", kubectl: <%= kube_kubectl %>, timeout: <%= 60 * cluster_timeout_factor %> }
 
     - include_role: { name: kube_kubeconfig }
       vars:

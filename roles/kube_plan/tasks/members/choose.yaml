@@ -10,7 +10,7 @@
       volumes: <%= vars.kube_volume_list?.volumes ?? [] %>
       spares: <%= vars.kube_spare_record ?? {} %>
       untouched: <%= kubeUntouchedHosts(kube_agents, hostvars) %>
-      leaving: <%= vars.kube_leaving_record?.stdout ?? '' %>
+      leaving: <%= vars.kube_leaving_record?.json ?? '' %>
       cluster: <%= cluster_context %>
       release: <%= kube_requested_release %>
       external_database: <%= kube_external_database %>

@@ -10,4 +10,4 @@ kube_plan_arguments:
 
 # The same, with what again.yaml has read.
 kube_full_arguments: "<%= { ...kube_plan_arguments, volumes: vars.kube_volume_list?.volumes, pods: vars.kube_pod_list?.pods, metrics: kube_metrics } %>"
-kube_metrics: "<%= (vars.kube_metric_list?.results ?? []).map(each => ({ host: each.item, text: each.stdout })) %>"
+kube_metrics: "<%= (vars.kube_metric_list?.results ?? []).map(each => ({ host: each.item, text: each.text })) %>"

@@ -15,6 +15,7 @@ kube_removal_cordons: <%= kubeRemovalCordons(kube_removal, kube_removal_drains) 
 kube_passes_drain: <%= cluster_remove_force || toBool(vars.cluster_force_drain ?? false) %>
 kube_failed_drains: <%= kubeFailedDrains(vars.kube_drained, kube_passes_drain, vars.kube_undrained_readiness) %>
 kube_not_drained: <%= kube_failed_drains.names %>
+kube_drained_nodes: <%= kube_removal.leave.filter(node => !kube_not_drained.includes(node.name)) %>
 kube_removal_outcome: <%= kubeRemovalOutcome(kube_removal.leave, kube_removal_cordons.own, vars.kube_removed, ansible_check_mode) %>
 kube_has_left: <%= kube_removal_outcome.names.includes(kube_leaving_node?.name) %>
 

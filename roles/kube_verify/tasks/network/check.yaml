@@ -1,12 +1,9 @@
 - name: Check the pod network
   block:
     - name: Start a pod without a container on each node
-      script:
-        cmd: start.sh <%= kube_network_timeout %> <%= quote(kube_network_names) %> <%= kube_network_kubectl %>
-        stdin: <%= toJson(kubeNetworkPods(kube_network_nodes, kube_network_timeout)) %>
+      kube_network_pods: { state: started, nodes: <%= kube_network_nodes %>, wait: <%= 120 * cluster_timeout_factor %>, kubectl: <%= kube_kubectl %>, timeout: <%= 30 * cluster_timeout_factor %> }
       delegate_to: <%= kube_api_host %>
       run_once: true
-      changed_when: false
       register: kube_network_pods
 
     - name: Connect to the pods of other nodes
@@ -29,7 +26,6 @@
   always:
     # After a failure, the label stays, so the next run checks again.
     - name: Delete the pods
-      script: finish.sh <%= quote(kube_network_passed) %> <%= kube_network_kubectl %>
+      kube_network_pods: { state: absent, nodes: <%= kube_network_passed %>, kubectl: <%= kube_kubectl %>, timeout: <%= 30 * cluster_timeout_factor %> }
       delegate_to: <%= kube_api_host %>
       run_once: true
-      changed_when: false

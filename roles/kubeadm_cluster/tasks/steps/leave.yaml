@@ -1,6 +1,6 @@
 - name: Remove the nodes from the cluster
   kubeadm_leave:
-    nodes: <%= kube_removal.leave.filter(node => !kube_not_drained.includes(node.name)).map(({ name, addresses, server }) => ({ name, addresses, server })) %>
+    nodes: <%= kube_drained_nodes %>
     kubectl: <%= kubeadm_kubectl %>
     etcd: <%= kubeadm_has_etcd %>
     timeout: <%= cluster_member_timeout %>

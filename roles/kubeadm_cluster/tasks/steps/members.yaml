@@ -1,38 +1,21 @@
 - include_role: { name: kube_cluster, tasks_from: survey/api }
   when: kube_cluster_info === null
 
-- name: Read the certificate requests of the kubelets
-  command: { argv: "<%= [...hostvars[kube_answering[0]].kubeadm_kubectl_argv, ...kubeadm_request_query] %>" }
-  vars:
-    kubeadm_request_query:
-      - get
-      - certificatesigningrequests
-      - --field-selector=spec.signerName=kubernetes.io/kubelet-serving
-      - '--output=jsonpath={range .items[*]}{.metadata.creationTimestamp} {.metadata.name} {.spec.username} {.status.conditions[*].type}{"\n"}{end}'
-      - --request-timeout=<%= 10 * cluster_timeout_factor %>s
+- name: Read the certificate requests and the NetworkPolicies
+  kubeadm_status_info:
+    policies: <%= kubeadm_pod_network !== 'calico' %>
+    kubectl: <%= hostvars[kube_answering[0]].kubeadm_kubectl %>
+    timeout: <%= 10 * cluster_timeout_factor %>
   delegate_to: <%= kube_answering[0] ?? inventory_hostname %>
   run_once: true
-  check_mode: false
-  changed_when: false
-  failed_when: false
   when: kube_answering.length > 0
-  register: kubeadm_requests
-
-- name: List the NetworkPolicies
-  command: { argv: "<%= [...hostvars[kube_answering[0]].kubeadm_kubectl_argv, ...kubeadmPolicyQuery(), `--request-timeout=${10 * cluster_timeout_factor}s`] %>" }
-  delegate_to: <%= kube_answering[0] ?? inventory_hostname %>
-  run_once: true
-  check_mode: false
-  changed_when: false
-  failed_when: false
-  when: kube_answering.length > 0 && kubeadm_pod_network !== 'calico'
-  register: kubeadm_policies
+  register: kubeadm_status_info
 
 - name: Collect the status of the etcd members
   set_fact:
     kube_status_members: >-
       <%= kubeadmStatusMembers({
-        kube_answers, kubeadm_has_etcd, kubeadm_requests, kubeadm_policies, kubeadm_pod_network, kubeadm_servers, ansible_play_hosts, hostvars,
+        kube_answers, kubeadm_has_etcd, kubeadm_status_info, kubeadm_pod_network, kubeadm_servers, ansible_play_hosts, hostvars,
         accepts_unenforced: toBool(vars.cluster_allow_unenforced_policies ?? false)
       }) %>
   run_once: true

@@ -1,14 +1,8 @@
 - name: Wait until every node has a pod CIDR
-  command:
-    argv: <%= [...kubeadm_kubectl_argv, 'get', 'nodes', '-o', kubeadm_jsonpath] %>
-    expand_argument_vars: false
-  vars:
-    kubeadm_jsonpath: 'jsonpath={range .items[*]}{.metadata.name}|{.spec.podCIDR}|{.status.addresses[?(@.type=="InternalIP")].address}{"\n"}{end}'
+  kube_list: { resource: nodes, fields: [spec.podCIDR, status.addresses], required: true, kubectl: <%= kubeadm_kubectl %>, timeout: <%= 30 * cluster_timeout_factor %> }
   delegate_to: <%= kubeadm_api_host %>
   run_once: true
-  check_mode: false
-  changed_when: false
-  until: kubeadm_pod_subnets.rc === 0 && !kubeadm_pod_subnets.stdout.includes('||')
+  until: kubeadm_pod_subnets.nodes?.every(node => node.spec?.podCIDR) === true
   retries: <%= kubeadm_timeout %>
   delay: 1
   register: kubeadm_pod_subnets
@@ -22,7 +16,7 @@
 
 - name: Write the routes and the CNI configuration
   copy: { content: <%= item.content %>, dest: <%= item.dest %>, mode: '0644' }
-  loop: <%= kubeadmBridgeFiles(kubeadm_pod_subnets.stdout_lines, kubeadm_node_name, kubeadm_pod_subnet, kubeadm_cni_versions.stdout) %>
+  loop: <%= kubeadmBridgeFiles(kubeadm_pod_subnets.nodes, kubeadm_node_name, kubeadm_pod_subnet, kubeadm_cni_versions.stdout) %>
   loop_control: { label: <%= item.dest %> }
   register: kubeadm_routes
 

@@ -1,14 +1,8 @@
 # Keep the current mode: Calico reads it only when it creates its IP pool, and a new value would only restart Calico.
 - name: Read the version and the VXLAN mode of Calico
-  command:
-    argv: <%= [...kubeadm_kubectl_argv, 'get', 'daemonset', 'calico-node', '--namespace=kube-system', '--ignore-not-found', '-o', kubeadm_jsonpath] %>
-    expand_argument_vars: false
-  vars:
-    kubeadm_jsonpath: 'jsonpath={.spec.template.spec.containers[0].image}|{.spec.template.spec.containers[*].env[?(@.name=="CALICO_IPV4POOL_VXLAN")].value}'
+  kube_list: { resource: daemonsets, namespace: kube-system, name: calico-node, required: true, kubectl: <%= kubeadm_kubectl %>, timeout: <%= 30 * cluster_timeout_factor %> }
   delegate_to: <%= kubeadm_api_host %>
   run_once: true
-  check_mode: false
-  changed_when: false
   when: kubeadm_pod_network === 'calico'
   register: kubeadm_running_calico
 
@@ -17,7 +11,7 @@
 
 - name: Apply the pod network
   k8s_manifest:
-    definition: <%= kubeadmNetworkObjects(kubeadm_manifest_text, kubeadm_pod_subnet, kubeadm_calico_state[1] || kubeadm_new_mode) %>
+    definition: <%= kubeadmNetworkObjects(kubeadm_manifest_text, kubeadm_pod_subnet, kubeadm_calico_state.mode || kubeadm_new_mode) %>
     kubectl: <%= kubeadm_kubectl %>
     timeout: <%= 60 * cluster_timeout_factor %>
   vars:

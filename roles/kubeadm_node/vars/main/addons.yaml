@@ -1,6 +1,5 @@
-# The image and the VXLAN mode of the running Calico.
-kubeadm_calico_state: <%= (vars.kubeadm_running_calico?.stdout ?? '').split('|') %>
-kubeadm_calico: <%= kubeadmCalicoManifest(kubeadm_calico_state[0]) %>
+kubeadm_calico_state: <%= kubeadmCalicoState(vars.kubeadm_running_calico) %>
+kubeadm_calico: <%= kubeadmCalicoManifest(kubeadm_calico_state.image) %>
 kubeadm_default_manifests:
   flannel: https://github.com/flannel-io/flannel/releases/download/v0.28.4/kube-flannel.yml
   calico: <%= kubeadm_calico.url %>

@@ -1,4 +1,5 @@
-import type { NodeObject } from '../../cluster/types.js'
+import { addressesOf } from '../../kubernetes/api/fields.js'
+import type { Node } from '../../kubernetes/api/kinds.js'
 import { flagsOf } from '../../ownership/k3s/flags.js'
 import { maskEnvironment, maskOf, maskSecrets } from '../../ownership/k3s/secrets.js'
 import { type Effective, mergeSources } from '../../ownership/k3s/settings.js'
@@ -14,10 +15,6 @@ export interface ListedNode {
   readonly release: string
   /** The settings in the annotations that k3s writes at each start. The environment includes only `K3S_*` variables. */
   readonly annotated: Effective
-}
-
-type Node = NodeObject & {
-  readonly status: { readonly addresses?: readonly { type: string; address: string }[] }
 }
 
 /** Converts the asterisks that k3s writes in place of a secret to a tsplay mask. */
@@ -38,8 +35,7 @@ function annotatedSettings({ metadata: { annotations = {} } }: Node): Effective 
   return { settings: maskSecrets(merged.settings), environment: maskEnvironment(merged.environment) }
 }
 
-const addressOf = (node: Node | undefined, type: string) =>
-  node?.status.addresses?.find((each) => each.type === type)?.address
+const addressOf = (node: Node | undefined, type: string) => node && addressesOf(node, type)[0]
 
 /**
  * Converts the API's node objects. If `queriedNode` was reached at its external address, all nodes use external addresses.
@@ -55,7 +51,7 @@ export function listedNodes(
       'ExternalIP',
     ) === queriedNode.host
   return nodes.map((node) => {
-    const { name, labels } = node.metadata
+    const { name, labels = {} } = node.metadata
     const internal = addressOf(node, 'InternalIP') ?? name
     return {
       name,
@@ -63,7 +59,7 @@ export function listedNodes(
       address: (isExternal && addressOf(node, 'ExternalIP')) || internal,
       internal,
       server: ['control-plane', 'master', 'etcd'].some((role) => `node-role.kubernetes.io/${role}` in labels),
-      release: node.status.nodeInfo.kubeletVersion,
+      release: node.status?.nodeInfo?.kubeletVersion ?? '',
       annotated: annotatedSettings(node),
     }
   })

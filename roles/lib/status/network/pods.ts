@@ -1,5 +1,8 @@
 import { uncheckedLabel } from '../../cluster/marks.js'
 
+/** The namespace of the pods. Every cluster has it, and it has no other pods. */
+export const namespace = 'kube-node-lease'
+
 /** A node in the check. */
 export interface CheckedNode {
   readonly name: string
@@ -15,7 +18,7 @@ export interface CheckedNode {
 export const podOf = ({ name }: CheckedNode, at: number, timeout: number): object => ({
   apiVersion: 'v1',
   kind: 'Pod',
-  metadata: { name: `tsplay-network-check-${at}`, labels: { [uncheckedLabel]: 'network' } },
+  metadata: { name: `tsplay-network-check-${at}`, namespace, labels: { [uncheckedLabel]: 'network' } },
   spec: {
     nodeName: name,
     // The pod of a killed run ends by itself, and so holds up no drain.
@@ -35,21 +38,14 @@ export const podOf = ({ name }: CheckedNode, at: number, timeout: number): objec
   },
 })
 
-export interface StartedPod {
-  readonly phase: string
-  readonly address: string
-  /** The last warning of its kubelet. */
-  readonly event: string | undefined
-}
-
-/** Parses the output of start.sh. The pods are keyed by node name. */
-export function readPods(lines: readonly string[]) {
-  const rows = (kind: string) =>
-    lines.filter((line) => line.startsWith(`${kind} `)).map((line) => line.split(' ').slice(1))
-  const events = new Map(rows('event').map(([node, ...words]) => [node, words.join(' ')]))
-  const pods = rows('pod').map(([node = '', phase = '', address = '']): [string, StartedPod] => [
-    node,
-    { phase, address, event: events.get(node) },
-  ])
-  return { pods: new Map(pods), refusal: rows('refused')[0]?.join(' ') }
+export interface StartedPods {
+  readonly pods: readonly {
+    readonly node: string
+    readonly phase: string
+    readonly address: string
+    /** The last warning of its kubelet, if it has got no address in time. */
+    readonly event: string | null
+  }[]
+  /** Why the cluster has refused the pods. */
+  readonly refusal: string | null
 }

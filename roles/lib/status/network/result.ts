@@ -1,7 +1,7 @@
 import { amount } from 'tsplay/kit'
 import type { Text } from '../../cluster/types.js'
 import { pairsOf } from './pairs.js'
-import { type CheckedNode, readPods } from './pods.js'
+import type { CheckedNode, StartedPods } from './pods.js'
 
 export interface CheckResult {
   readonly problem: Text
@@ -12,8 +12,8 @@ export interface CheckResult {
 const named = ({ name, address }: CheckedNode): string => `${name} (${address})`
 
 /** Returns the pairs of the nodes whose pods have addresses, each with the address of its target. */
-export function connectionsOf(nodes: readonly CheckedNode[], started: readonly string[]) {
-  const { pods } = readPods(started)
+export function connectionsOf(nodes: readonly CheckedNode[], started: StartedPods) {
+  const pods = new Map(started.pods.map((pod) => [pod.node, pod]))
   const addressOf = ({ name }: CheckedNode) => pods.get(name)?.address ?? ''
   return pairsOf(nodes.filter(addressOf)).map(([from, to]) => ({ from, to, address: addressOf(to) }))
 }
@@ -29,31 +29,30 @@ function advice(isSilent: boolean, ports: readonly string[]): string {
 
 /**
  * Evaluates the check.
- * @param started the output of start.sh
  * @param outputOf returns the output of connect.sh on a host
  * @param ports the ports of the pod network
  */
 export function resultOf(
   nodes: readonly CheckedNode[],
-  started: readonly string[],
+  started: StartedPods,
   outputOf: (host: string) => readonly string[],
   ports: readonly string[],
 ): CheckResult {
-  const { pods, refusal } = readPods(started)
-  if (refusal !== undefined)
+  const { pods, refusal } = started
+  if (refusal !== null)
     return { problem: null, lines: [`Not checked: the cluster refuses the test pods: ${refusal}`] }
-  const unaddressed = [...pods].filter(([, { address }]) => address === '')
+  const unaddressed = pods.filter(({ address }) => address === '')
   // A node outside the run may be down, and still be Ready for a while.
   const inRun = new Set(nodes.filter(({ host }) => host !== null).map(({ name }) => name))
-  const pending = unaddressed.filter(([name, { phase }]) => phase === 'Pending' && inRun.has(name))
+  const pending = unaddressed.filter(({ node, phase }) => phase === 'Pending' && inRun.has(node))
   const tried = connectionsOf(nodes, started).map((each) => {
     const line = outputOf(each.from.host!).find((text) => text.startsWith(`${each.address} `))
     return { ...each, outcome: line?.split(' ')[1] ?? 'untested' }
   })
   const [failed, ...others] = tried.filter(({ outcome }) => ['silent', 'rejected'].includes(outcome))
   const problems = [
-    ...pending.slice(0, 1).map(([, { event }]) => {
-      const names = pending.map(([name]) => name).join(', ')
+    ...pending.slice(0, 1).map(({ event }) => {
+      const names = pending.map(({ node }) => node).join(', ')
       return `pods on ${names} get no address: ${event ?? 'see the log of the kubelet'}`
     }),
     ...(failed
@@ -64,7 +63,7 @@ export function resultOf(
         ]
       : []),
   ]
-  const skipped = unaddressed.filter((pod) => !pending.includes(pod)).map(([name]) => name)
+  const skipped = unaddressed.filter((pod) => !pending.includes(pod)).map(({ node }) => node)
   const reached = new Set(tried.filter(({ outcome }) => outcome === 'reached').map(({ to }) => to.name))
   const untested = new Set(tried.filter(({ outcome }) => outcome === 'untested').map(({ from }) => from.name))
   return {

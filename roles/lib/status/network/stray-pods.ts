@@ -14,13 +14,15 @@ export function strayPods(items: readonly ClusterItem[]): StrayPod[] {
   const subnetsOf = new Map(
     items.flatMap(({ kind, metadata, spec }) => (kind === 'Node' ? [[metadata.name, spec?.podCIDRs]] : [])),
   )
-  return items.flatMap(({ kind, metadata: { namespace = '', name }, spec, status }) => {
-    if (kind !== 'Pod' || status?.phase !== 'Running' || spec?.hostNetwork) return []
-    const node = spec?.nodeName ?? ''
-    const subnets = subnetsOf.get(node)
-    const address = status.podIP
-    return address && subnets && !subnets.some((subnet) => cidrContains(subnet, address))
-      ? { namespace, name, node, address, subnets }
-      : []
-  })
+  return items
+    .filter((item) => item.kind === 'Pod')
+    .flatMap(({ metadata: { namespace = '', name }, spec, status }) => {
+      if (status?.phase !== 'Running' || spec?.hostNetwork) return []
+      const node = spec?.nodeName ?? ''
+      const subnets = subnetsOf.get(node)
+      const address = status.podIP
+      return address && subnets && !subnets.some((subnet) => cidrContains(subnet, address))
+        ? { namespace, name, node, address, subnets }
+        : []
+    })
 }

@@ -1,21 +1,21 @@
 import { commandText } from 'tsplay/kit'
+import type { Pod } from '../../kubernetes/api/kinds.js'
+import { type Answer, kubeletChecks, type Question } from './kubelets.js'
 import { memoryLimit, type NodeCheck, type VerifyCheck } from './objects.js'
-import type { PodObject } from './probes.js'
 import { containerState } from './report.js'
 
-/** Returns the input lines of ask-kubelets.sh for the nodes that run these server pods. */
-export const kubeletQuestions = (checks: readonly VerifyCheck[], servers: readonly PodObject[]): string[] =>
+/** Returns the questions to the kubelets that run these server pods. */
+export const kubeletQuestions = (checks: readonly VerifyCheck[], servers: readonly Pod[]): Question[] =>
   servers.flatMap(({ metadata, spec }) =>
-    checks
-      .filter((check) => ['logs', 'exec', 'cgroups'].includes(check))
-      .map((check) => `${check} ${spec.nodeName} ${metadata.name}`),
+    kubeletChecks
+      .filter((check) => checks.includes(check))
+      .map((check) => ({ check, node: spec!.nodeName!, pod: metadata.name })),
   )
 
 /** The data collected from the nodes. */
 export interface NodeFindings {
-  /** The output of ask-kubelets.sh. */
-  readonly answers: readonly string[]
-  readonly pods: readonly PodObject[]
+  readonly answers: readonly Answer[]
+  readonly pods: readonly Pod[]
   /** The runtime's cgroup driver for each reachable node, or '' if the runtime did not respond. */
   readonly runtimes: Readonly<Record<string, string>>
 }
@@ -23,18 +23,18 @@ export interface NodeFindings {
 interface Evidence {
   readonly node: string
   readonly answer: { readonly ok: boolean; readonly text: string }
-  readonly pod: PodObject | undefined
+  readonly pod: Pod | undefined
   readonly runtime: string | undefined
 }
 
 /** Describes how a test pod terminated, or why it has not finished. */
-function outcome(pod: PodObject | undefined): string {
+function outcome(pod: Pod | undefined): string {
   const { terminated, waiting } = (pod && containerState(pod)) ?? {}
   if (terminated) return terminated.message?.trim() || `exit code ${terminated.exitCode}`
-  return waiting?.message ?? waiting?.reason ?? pod?.status.message ?? 'it has not finished in time'
+  return waiting?.message ?? waiting?.reason ?? pod?.status?.message ?? 'it has not finished in time'
 }
 
-const exitCode = (pod: PodObject | undefined) => pod && containerState(pod)?.terminated?.exitCode
+const exitCode = (pod: Pod | undefined) => pod && containerState(pod)?.terminated?.exitCode
 const sigkillExitCode = 128 + 9
 
 /** Each check returns an error message, or false if the node passes. The server pod logs and serves its node's name. */
@@ -74,14 +74,8 @@ export function nodeProblems(
   nodes: readonly string[],
   found: NodeFindings,
 ): string[] {
-  const answers = new Map(
-    found.answers.map((line) => {
-      const [check, node, code, ...words] = line.split(' ')
-      const text = words.join(' ').trim()
-      return [`${check} ${node}`, { ok: code === '0' && text !== '', text }]
-    }),
-  )
-  const pods = new Map(found.pods.map((pod) => [`${pod.metadata.labels?.app} ${pod.spec.nodeName}`, pod]))
+  const answers = new Map(found.answers.map((answer) => [`${answer.check} ${answer.node}`, answer]))
+  const pods = new Map(found.pods.map((pod) => [`${pod.metadata.labels?.app} ${pod.spec?.nodeName}`, pod]))
   return nodes.flatMap((node) =>
     checks.flatMap((check) => {
       const key = `${check} ${node}`

@@ -1,5 +1,5 @@
+import type { Pod } from '../../kubernetes/api/kinds.js'
 import type { Probe, VerifyCheck } from './objects.js'
-import type { PodObject } from './probes.js'
 
 /** The description of each check, as part of a sentence. */
 const checkDescriptions: Readonly<Record<VerifyCheck, string>> = {
@@ -14,14 +14,14 @@ const checkDescriptions: Readonly<Record<VerifyCheck, string>> = {
   cgroups: 'cgroup drivers',
 }
 
-export const containerState = ({ status }: PodObject) => status.containerStatuses?.[0]?.state
+export const containerState = ({ status }: Pod) => status?.containerStatuses?.[0]?.state
 
 /** Returns one error message for each server pod that has not started or has no IP address. */
-export function startProblems(pods: readonly PodObject[]): readonly string[] {
+export function startProblems(pods: readonly Pod[]): readonly string[] {
   const problems = pods.flatMap((pod) => {
-    const node = pod.spec.nodeName
-    if (pod.status.phase === 'Running')
-      return pod.status.podIP === undefined ? [`pods on ${node} get no IP address`] : []
+    const node = pod.spec?.nodeName
+    if (pod.status?.phase === 'Running')
+      return pod.status?.podIP === undefined ? [`pods on ${node} get no IP address`] : []
     const { waiting, terminated } = containerState(pod) ?? {}
     const detail = waiting?.message ?? waiting?.reason ?? terminated?.message
     return [`${node} does not start pods${detail ? `: ${detail.trim()}` : ''}`]
@@ -30,7 +30,7 @@ export function startProblems(pods: readonly PodObject[]): readonly string[] {
 }
 
 /** Whether the pod's container has terminated. */
-export const hasEnded = (pod: PodObject): boolean => containerState(pod)?.terminated !== undefined
+export const hasEnded = (pod: Pod): boolean => containerState(pod)?.terminated !== undefined
 
 /** Returns the message that lists the untested checks, for when no client pod has finished. */
 export const untestedChecksMessage = (checks: readonly VerifyCheck[]): string =>
@@ -38,13 +38,13 @@ export const untestedChecksMessage = (checks: readonly VerifyCheck[]): string =>
 
 /** Returns one error message for each failed request that the client pods report. */
 export function probeProblems(
-  clients: readonly PodObject[],
+  clients: readonly Pod[],
   probes: ReadonlyMap<string, readonly Probe[]>,
   /** The ports that carry pod traffic between nodes. */
   ports: readonly string[],
 ): readonly string[] {
   return clients.flatMap((client) => {
-    const node = client.spec.nodeName ?? ''
+    const node = client.spec?.nodeName ?? ''
     const ended = containerState(client)?.terminated
     if (ended === undefined) return [`the check on ${node} has not finished in time`]
     if (ended.exitCode === 0) return []

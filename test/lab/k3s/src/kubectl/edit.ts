@@ -1,6 +1,6 @@
 import { type KubeObject, nodes, pathOf, type Resource } from '../api/resources.js'
 import { CommandError } from '../core/log.js'
-import type { Connection } from './connection.js'
+import { type Connection, ServerError } from './connection.js'
 import { type Args, flag, isOn } from './flags.js'
 import { fetchObjects, namespaceOf, parseResourceQueries, requireResource } from './get.js'
 import type { Streams } from './streams.js'
@@ -155,12 +155,23 @@ export async function taint(connection: Connection, args: Args, streams: Streams
   }
 }
 
-/** Implements `kubectl patch TYPE NAME -p …`, always as a merge patch. */
+/** Implements `kubectl patch TYPE NAME… -p …`, always as a merge patch. It goes on after a missing object. */
 export async function patch(connection: Connection, args: Args, streams: Streams): Promise<void> {
-  const [kind = '', named] = args.words[0]?.includes('/') === true ? args.words[0].split('/') : args.words
+  const [kind = '', ...names] = args.words[0]?.includes('/') === true ? args.words[0].split('/') : args.words
   const resource = requireResource(kind)
-  const { parse } = await import('yaml')
-  const body: unknown = parse(flag(args, 'patch') ?? '')
-  await connection.call('PATCH', pathOf(resource, namespaceOf(args), named ?? ''), body)
-  streams.stdout.write(`${resource.kind.toLowerCase()}/${named} patched\n`)
+  const text = flag(args, 'patch') ?? ''
+  const body: unknown = text.startsWith('{"') ? JSON.parse(text) : (await import('yaml')).parse(text)
+  const missing: string[] = []
+  for (const name of names)
+    try {
+      const patched = await connection.call('PATCH', pathOf(resource, namespaceOf(args), name), body)
+      const isJson = flag(args, 'output') === 'json'
+      streams.stdout.write(
+        `${isJson ? JSON.stringify(patched) : `${resource.kind.toLowerCase()}/${name} patched`}\n`,
+      )
+    } catch (error) {
+      if (!(error instanceof ServerError) || error.status !== 404) throw error
+      missing.push(error.message)
+    }
+  if (missing.length > 0) throw new CommandError(missing.join('\n'))
 }

@@ -5,7 +5,7 @@ import { hostPath, writeIfChanged } from '../core/files.js'
 import { CommandError } from '../core/log.js'
 import { apply } from './apply.js'
 import { openConnection } from './connection.js'
-import { annotate, label } from './edit.js'
+import { annotate, label, patch } from './edit.js'
 import { parseArgs } from './flags.js'
 import { apiResources, get } from './get.js'
 
@@ -16,6 +16,7 @@ const verbs = new Map([
   ['apply', apply],
   ['annotate', annotate],
   ['label', label],
+  ['patch', patch],
 ])
 
 /** These flags need the caller's files, lifetime or network connection. */

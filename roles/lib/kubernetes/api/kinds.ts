@@ -1,0 +1,220 @@
+import type { Labels, Selector } from '../selectors.js'
+
+/* Each type has the fields that the roles read. A list may select fewer, so only the name is certain. */
+
+export interface Owner {
+  readonly kind: string
+  readonly name?: string
+  readonly controller?: boolean
+}
+
+export interface Metadata {
+  readonly name: string
+  readonly namespace?: string
+  readonly uid?: string
+  readonly resourceVersion?: string
+  readonly creationTimestamp?: string
+  readonly deletionTimestamp?: string
+  readonly labels?: Labels
+  readonly annotations?: Labels
+  readonly ownerReferences?: readonly Owner[]
+}
+
+interface Item<Kind extends string> {
+  readonly kind: Kind
+  readonly metadata: Metadata
+}
+
+export interface Condition {
+  readonly type: string
+  readonly status: string
+  readonly reason?: string
+  readonly message?: string
+  readonly lastTransitionTime?: string
+  readonly lastHeartbeatTime?: string
+}
+
+export interface Taint {
+  readonly key: string
+  readonly value?: string
+  readonly effect: string
+}
+
+export interface Requirement {
+  readonly key: string
+  readonly operator: string
+  readonly values?: readonly string[]
+}
+
+/** A term of a node selector. A node must meet all requirements of one term. */
+export interface Term {
+  readonly matchExpressions?: readonly Requirement[]
+  readonly matchFields?: readonly Requirement[]
+}
+
+export interface Node extends Item<'Node'> {
+  readonly spec?: {
+    readonly unschedulable?: boolean
+    readonly taints?: readonly Taint[]
+    readonly podCIDR?: string
+    readonly podCIDRs?: readonly string[]
+  }
+  readonly status?: {
+    readonly conditions?: readonly Condition[]
+    readonly addresses?: readonly { readonly address: string; readonly type?: string }[]
+    readonly nodeInfo?: { readonly kubeletVersion?: string; readonly machineID?: string }
+    readonly images?: readonly { readonly names?: readonly string[] }[]
+  }
+}
+
+export interface ContainerStatus {
+  readonly ready?: boolean
+  readonly state?: {
+    readonly waiting?: { readonly reason?: string; readonly message?: string }
+    readonly terminated?: { readonly message?: string; readonly exitCode: number }
+  }
+}
+
+export interface PodSpec {
+  readonly nodeName?: string
+  readonly hostNetwork?: boolean
+  readonly containers?: readonly {
+    readonly image?: string
+    readonly env?: readonly { readonly name: string; readonly value?: string }[]
+  }[]
+  readonly volumes?: readonly {
+    readonly emptyDir?: object
+    readonly persistentVolumeClaim?: { readonly claimName: string }
+  }[]
+}
+
+export interface Pod extends Item<'Pod'> {
+  readonly spec?: PodSpec
+  readonly status?: {
+    readonly phase?: string
+    readonly reason?: string
+    readonly message?: string
+    readonly podIP?: string
+    readonly conditions?: readonly Condition[]
+    readonly containerStatuses?: readonly ContainerStatus[]
+  }
+}
+
+export interface Lease extends Item<'Lease'> {
+  readonly spec?: { readonly renewTime?: string }
+}
+
+export interface ConfigMap extends Item<'ConfigMap'> {
+  readonly data?: Labels
+}
+
+export interface Secret extends Item<'Secret'> {
+  readonly data?: Labels
+}
+
+export interface Service extends Item<'Service'> {
+  readonly spec?: {
+    readonly type?: string
+    readonly clusterIP?: string
+    readonly ports?: readonly {
+      readonly port: number
+      readonly protocol?: string
+      readonly nodePort?: number
+    }[]
+  }
+}
+
+export interface Event extends Item<'Event'> {
+  readonly message?: string
+  readonly lastTimestamp?: string | null
+  readonly source?: { readonly host?: string }
+  readonly involvedObject?: { readonly name?: string }
+}
+
+/** An object that runs pods from a template. */
+export interface Controller<Kind extends string> extends Item<Kind> {
+  readonly spec?: { readonly replicas?: number; readonly template?: { readonly spec?: PodSpec } }
+  readonly status?: { readonly updatedReplicas?: number; readonly availableReplicas?: number }
+}
+
+export interface Budget extends Item<'PodDisruptionBudget'> {
+  readonly spec?: { readonly selector?: Selector }
+  readonly status?: { readonly disruptionsAllowed?: number }
+}
+
+export interface PersistentVolume extends Item<'PersistentVolume'> {
+  readonly spec: {
+    readonly claimRef?: { readonly namespace?: string; readonly name: string }
+    readonly persistentVolumeReclaimPolicy?: string
+    readonly nodeAffinity?: { readonly required?: { readonly nodeSelectorTerms: readonly Term[] } }
+    readonly local?: { readonly path: string }
+    readonly hostPath?: { readonly path: string }
+    readonly csi?: { readonly driver: string; readonly volumeHandle: string }
+  }
+  readonly status?: { readonly phase?: string }
+}
+
+export interface SigningRequest extends Item<'CertificateSigningRequest'> {
+  readonly spec?: { readonly username?: string }
+  readonly status?: { readonly certificate?: string; readonly conditions?: readonly Condition[] }
+}
+
+/** The record of a snapshot of k3s. */
+export interface SnapshotFile extends Item<'ETCDSnapshotFile'> {
+  readonly spec: { readonly snapshotName: string }
+  readonly status?: {
+    readonly creationTime?: string
+    readonly readyToUse?: boolean
+    readonly error?: { readonly message?: string }
+  }
+}
+
+/** The record of a manifest file that k3s has applied. */
+export interface Addon extends Item<'Addon'> {
+  readonly spec?: { readonly checksum?: string }
+}
+
+/** The type of each resource. */
+export interface Kinds {
+  nodes: Node
+  pods: Pod
+  leases: Lease
+  namespaces: Item<'Namespace'>
+  configmaps: ConfigMap
+  secrets: Secret
+  services: Service
+  events: Event
+  deployments: Controller<'Deployment'>
+  daemonsets: Controller<'DaemonSet'>
+  poddisruptionbudgets: Budget
+  persistentvolumes: PersistentVolume
+  networkpolicies: Item<'NetworkPolicy'>
+  certificatesigningrequests: SigningRequest
+  etcdsnapshotfiles: SnapshotFile
+  addons: Addon
+}
+
+export type Resource = keyof Kinds
+
+/** The kind and the API version of each resource. */
+export const resources: { readonly [R in Resource]: readonly [Kinds[R]['kind'], string] } = {
+  nodes: ['Node', 'v1'],
+  pods: ['Pod', 'v1'],
+  leases: ['Lease', 'coordination.k8s.io/v1'],
+  namespaces: ['Namespace', 'v1'],
+  configmaps: ['ConfigMap', 'v1'],
+  secrets: ['Secret', 'v1'],
+  services: ['Service', 'v1'],
+  events: ['Event', 'v1'],
+  deployments: ['Deployment', 'apps/v1'],
+  daemonsets: ['DaemonSet', 'apps/v1'],
+  poddisruptionbudgets: ['PodDisruptionBudget', 'policy/v1'],
+  persistentvolumes: ['PersistentVolume', 'v1'],
+  networkpolicies: ['NetworkPolicy', 'networking.k8s.io/v1'],
+  certificatesigningrequests: ['CertificateSigningRequest', 'certificates.k8s.io/v1'],
+  etcdsnapshotfiles: ['ETCDSnapshotFile', 'k3s.cattle.io/v1'],
+  addons: ['Addon', 'k3s.cattle.io/v1'],
+}
+
+/** The objects of some resources. A resource that was not read is missing. */
+export type Lists = { readonly [R in Resource]?: readonly Kinds[R][] }
