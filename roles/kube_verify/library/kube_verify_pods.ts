@@ -1,17 +1,11 @@
 import { defineModule, z } from 'tsplay'
 import { seconds, text } from 'tsplay/kit'
 import { create } from 'tsplay/roles/lib/kubernetes/api/change.js'
-import type { Pod } from 'tsplay/roles/lib/kubernetes/api/kinds.js'
 import { list } from 'tsplay/roles/lib/kubernetes/api/list.js'
 import { apiArgs, clientFor } from 'tsplay/roles/lib/kubernetes/api/module.js'
 import { poll } from 'tsplay/roles/lib/kubernetes/readiness.js'
 import { askKubelets, questionsArgument } from 'tsplay/roles/lib/status/verify/kubelets.js'
-
-/** Whether a pod has done its part: a server runs, and another pod has finished. */
-const isDone = ({ metadata, status }: Pod, stage: string): boolean =>
-  stage === 'servers'
-    ? ['Running', 'Failed'].includes(status?.phase ?? '')
-    : metadata.labels?.app === 'server' || ['Succeeded', 'Failed'].includes(status?.phase ?? '')
+import { hasDoneItsPart } from 'tsplay/roles/lib/status/verify/report.js'
 
 export const kubeVerifyPods = defineModule({
   name: 'kube_verify_pods',
@@ -49,7 +43,7 @@ export const kubeVerifyPods = defineModule({
       host,
       { wait_timeout: args.wait, wait_sleep: 2 },
       () => list(client, 'pods', { namespace }),
-      (found) => found.every((pod) => isDone(pod, stage)),
+      (found) => found.every((pod) => hasDoneItsPart(pod, stage)),
     )
     const services = await list(client, 'services', { namespace })
     return { pods, services, answers: await askKubelets(client, namespace, args.questions), changed: false }

@@ -2,7 +2,9 @@
   setup: |
     cat >"$DIR/kubectl" <<'END'
     case "$*" in
-      'get nodes '*) printf 's1\t\tReady=True,EtcdIsVoter=True,\t10.0.0.1,\ttrue\ttrue\t\tv1.34.1+k3s1\n' ;;
+      'get --raw /api/v1/nodes '*)
+        echo 'Warning: a line before the list' >&2
+        echo '{"items":[{"metadata":{"name":"s1","labels":{"node-role.kubernetes.io/etcd":"true"}}}]}' ;;
       'get --raw /db/info '*)
         echo '{"members":[{"name":"s1-0a1b2c3d","peerURLs":["https://10.0.0.1:2380"]},{"name":"s2-0a1b2c3d","peerURLs":["https://10.0.0.2:2380"]}]}' ;;
       'get --raw /ping --server https://10.0.0.2:6443 '*) echo pong ;;

@@ -116,6 +116,14 @@ it('needs the table for each list, unless a firewall restricts the API', () => {
 it('reports an ingress whose node port the table lacks', () => {
   const table = restrictingTable(request({}, { ingress: ['tcp . 30080'] }))
   const open = (nodePort: number) =>
-    kubeOpenSubjects(['api', 'web'], table, { rc: 0, stdout: JSON.stringify([{ port: 80, nodePort }]) })
+    kubeOpenSubjects(['api', 'web'], table, {
+      services: [
+        {
+          kind: 'Service',
+          metadata: { name: 'web' },
+          spec: { type: 'LoadBalancer', ports: [{ port: 80, nodePort }] },
+        },
+      ],
+    })
   expect([open(30080), open(30081)]).toEqual([[], ['web']])
 })

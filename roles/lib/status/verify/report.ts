@@ -16,6 +16,12 @@ const checkDescriptions: Readonly<Record<VerifyCheck, string>> = {
 
 export const containerState = ({ status }: Pod) => status?.containerStatuses?.[0]?.state
 
+/** Whether a pod has done its part: a server runs, and another pod has finished. */
+export const hasDoneItsPart = ({ metadata, status }: Pod, stage: string): boolean =>
+  stage === 'servers'
+    ? ['Running', 'Failed'].includes(status?.phase ?? '')
+    : metadata.labels?.app === 'server' || ['Succeeded', 'Failed'].includes(status?.phase ?? '')
+
 /** Returns one error message for each server pod that has not started or has no IP address. */
 export function startProblems(pods: readonly Pod[]): readonly string[] {
   const problems = pods.flatMap((pod) => {

@@ -117,7 +117,7 @@ test('the plan of an upgrade names the requested APIs that it removes', async ()
       kube_spec: spec,
       kube_state: state,
       kube_request: { phases: [{ name: 'servers', changes: [{ host: 's1', ...restart, release }] }] },
-      kube_kubectl_argv: [`${kubernetesTools}/server/bin/kubectl`, `--kubeconfig=${home()}/kubeconfig`],
+      kube_kubectl: `${kubernetesTools}/server/bin/kubectl --kubeconfig=${home()}/kubeconfig`,
     }
     const ran = await play(
       '- { hosts: server, gather_facts: false, tasks: [import_role: { name: kube_plan, tasks_from: make }] }',

@@ -7,6 +7,7 @@ import { load } from '../../inventory/support.js'
 
 /** Builds a Node object with the annotations of k3s, in which secrets are masked with asterisks. */
 const node = (name: string, address: string, args: string, release = 'v1.34.2+k3s1') => ({
+  kind: 'Node',
   metadata: {
     name,
     labels: args.startsWith('server') ? { 'node-role.kubernetes.io/control-plane': 'true' } : {},

@@ -22,6 +22,6 @@ it.each([
 
 it('uses the busybox image already on the nodes for verification', () => {
   const image = 'docker.io/rancher/mirrored-library-busybox:1.36.1'
-  const stdout = JSON.stringify({ items: [{ status: { images: [{ names: ['other:1', image] }] } }] })
-  expect(k3sVerifyImage(vars({ k3s_server_settings: {}, kube_verify_nodes: { stdout } }))).toBe(image)
+  const nodes = [{ status: { images: [{ names: ['other:1', image] }] } }]
+  expect(k3sVerifyImage(vars({ k3s_server_settings: {}, kube_verify_nodes: { nodes } }))).toBe(image)
 })

@@ -6,11 +6,7 @@ import {
   kubeUnknownPeers,
 } from '../../../../roles/firewall/functions/firewall.js'
 import { k3sMajorityStopped } from '../../../../roles/k3s_cluster/functions/cluster.js'
-import {
-  k3sLeavingAddresses,
-  k3sNewServer,
-  k3sRemoveArguments,
-} from '../../../../roles/k3s_cluster/functions/remove.js'
+import { k3sLeavingAddresses, k3sNewServer } from '../../../../roles/k3s_cluster/functions/remove.js'
 import { k3sServerSwitches } from '../../../../roles/k3s_cluster/functions/server.js'
 import { k3sTokenReport, k3sTokenServer } from '../../../../roles/k3s_credentials/functions/token.js'
 import {
@@ -29,7 +25,7 @@ import {
 } from '../../../../roles/kube_cluster/functions/answers.js'
 import { kubeNodeHosts } from '../../../../roles/kube_remove/functions/remove.js'
 import { kubeNotCleaned } from '../../../../roles/kube_remove/functions/scale.js'
-import { kubePodsAreDone } from '../../../../roles/kube_verify/functions/verify.js'
+import { hasDoneItsPart } from '../../../../roles/lib/status/verify/report.js'
 import { vars } from './given.js'
 
 it('derives server options from inventory variables', () => {
@@ -101,11 +97,7 @@ const removal = {
   leave: [leaving],
 }
 
-it('builds the removal arguments and addresses of a leaving node', () => {
-  expect(k3sRemoveArguments(vars({ kube_removal: removal, kube_not_drained: [] }))).toEqual([
-    'n2=n2-1=10.0.0.2',
-  ])
-  expect(k3sRemoveArguments(vars({ kube_removal: removal, kube_not_drained: ['n2'] }))).toEqual([])
+it('lists the addresses of a leaving node', () => {
   const given = { kube_removal: removal, kube_addresses: { s2: '10.0.0.2' }, hostvars: { s2: {} } }
   expect(k3sLeavingAddresses(vars(given))).toEqual(['n2', '10.0.0.2', 's2'])
 })
@@ -225,8 +217,8 @@ it.each([
   ['clients', 'client', 'Succeeded', true],
   ['clients', 'client', 'Failed', true],
 ])('in stage %s, a %s pod in phase %s is done: %s', (stage, app, phase, expected) => {
-  const pods = [{ status: { phase }, metadata: { labels: { app } } }]
-  expect(kubePodsAreDone(vars({ kube_verify_stage: stage, kube_verify_pods: pods }))).toBe(expected)
+  const pod = { kind: 'Pod', status: { phase }, metadata: { name: 'a', labels: { app } } } as const
+  expect(hasDoneItsPart(pod, stage)).toBe(expected)
 })
 
 it('accepts a manifest as a file, a URL or objects, and reports invalid items', () => {

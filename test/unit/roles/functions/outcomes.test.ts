@@ -64,7 +64,13 @@ it.each([
 it('the nodes that were not removed are uncordoned', () => {
   const names = ['a', 'b', 'c']
   const leave = names.map((name) => ({ name })) as never
-  const output = { stdout_lines: ['gone a', 'absent b', 'kept c (no quorum)'] }
+  const output = {
+    nodes: [
+      { name: 'a', outcome: 'gone', reason: null },
+      { name: 'b', outcome: 'absent', reason: null },
+      { name: 'c', outcome: 'kept', reason: '(no quorum)' },
+    ],
+  } as const
   expect(kubeRemovalOutcome(leave, names, output, false)).toMatchObject({
     names: ['a', 'b'],
     reasons: ['c (no quorum)'],
@@ -87,7 +93,7 @@ it('a restore ignores the progress of another restore', () => {
 
 it('a stale Node is not certain while an unread host may own it', () => {
   const listed = {
-    stdout: JSON.stringify({ items: ['one', 'a1', 'old'].map((name) => ({ metadata: { name } })) }),
+    nodes: ['one', 'a1', 'old'].map((name) => ({ kind: 'Node' as const, metadata: { name } })),
   }
   const hostvars = { s1: { k3s_restore_node_name: 'one' }, A1: {}, a2: {} }
   const hosts = Object.keys(hostvars).map((name) => ({ name, server: false, agent: true, addresses: [] }))

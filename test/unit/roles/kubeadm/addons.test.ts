@@ -41,7 +41,7 @@ const proxyLoss = expect.stringContaining('ConfigMap kube-system/kube-proxy: dat
 function plan(node: NodeSettings, items = objects, upgrades = false) {
   const wanted = wantedState(node)
   const applied = appliedHashes([wantedState(before)], wanted, [])
-  return kubeadmAddonPlan(node, JSON.stringify({ items }), { applied, wanted, upgrades })
+  return kubeadmAddonPlan(node, items as never, { applied, wanted, upgrades })
 }
 
 it.each([

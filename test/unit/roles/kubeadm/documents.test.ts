@@ -98,7 +98,12 @@ it.each([
   ['{"cniVersion":"0.4.0","supportedVersions":["0.3.1","0.4.0"]}', '0.4.0'],
   ['{"cniVersion":"1.0.0","supportedVersions":["0.4.0","1.0.0"]}', '1.0.0'],
 ])('the bridge config picks a supported CNI version if the plugin reports %s', (answer, version) => {
-  const files = kubeadmBridgeFiles(['a|10.1.0.0/24|192.0.2.1'], 'a', '10.1.0.0/16', answer)
+  const files = kubeadmBridgeFiles(
+    [{ kind: 'Node', metadata: { name: 'a' }, spec: { podCIDR: '10.1.0.0/24' } }],
+    'a',
+    '10.1.0.0/16',
+    answer,
+  )
   expect(JSON.parse(files[1]!.content).cniVersion).toBe(version)
 })
 

@@ -33,20 +33,21 @@ it.each([
   )
 })
 
-const statusOf = (kubeadm: object, requests: string[] = [], policies: string[] = []) =>
+const statusOf = (kubeadm: object, requests: object[] = [], policies: string[] = [], images: string[] = []) =>
   kubeadmStatusMembers({
     ...{ kube_answers: [], kubeadm_has_etcd: true, kubeadm_servers: [], ansible_play_hosts: ['a1'] },
-    kubeadm_requests: { stdout_lines: requests },
-    kubeadm_policies: { stdout_lines: policies },
+    kubeadm_status_info: { requests: requests as never, policies: { policies, images, hasOurs: false } },
     hostvars: { a1: { facts: { kubeadm } } } as never,
   })
 
 it.each([
-  [['NetworkPolicy shop/deny ', 'DaemonSet kube-flannel/ds ghcr.io/flannel-io/flannel:v0.28.4'], 1],
-  [['NetworkPolicy shop/deny ', 'DaemonSet a/b registry.k8s.io/networking/kube-network-policies:v1'], 0],
-  [['DaemonSet kube-flannel/ds ghcr.io/flannel-io/flannel:v0.28.4'], 0],
-])('reports the NetworkPolicies in %j if nothing enforces them', (lines, count) => {
-  expect(statusOf({}, [], lines).policies).toEqual(Array(count).fill(expect.stringContaining('shop/deny')))
+  [['shop/deny'], 'ghcr.io/flannel-io/flannel:v0.28.4', 1],
+  [['shop/deny'], 'registry.k8s.io/networking/kube-network-policies:v1', 0],
+  [[], 'ghcr.io/flannel-io/flannel:v0.28.4', 0],
+])('reports the NetworkPolicies %j beside %s if nothing enforces them', (policies, image, count) => {
+  expect(statusOf({}, [], policies, [image]).policies).toEqual(
+    Array(count).fill(expect.stringContaining('shop/deny')),
+  )
 })
 
 it('refuses a change and an upgrade with such files, and names them in the status', () => {
@@ -57,12 +58,17 @@ it('refuses a change and an upgrade with such files, and names them in the statu
 })
 
 it('names the latest certificate request of a kubelet if it is pending', () => {
+  const request = (creationTimestamp: string, name: string, username: string, ...types: string[]) => ({
+    metadata: { name, creationTimestamp },
+    spec: { username },
+    status: { conditions: types.map((type) => ({ type })) },
+  })
   const requests = [
-    '2 new system:node:a1 ',
-    '1 old system:node:a1 ',
-    '1 x system:node:a2 ',
-    '2 y system:node:a2 Approved',
-    '1 z eve ',
+    request('2', 'new', 'system:node:a1'),
+    request('1', 'old', 'system:node:a1'),
+    request('1', 'x', 'system:node:a2'),
+    request('2', 'y', 'system:node:a2', 'Approved'),
+    request('1', 'z', 'eve'),
   ]
   expect(statusOf({}, requests).warnings).toEqual([expect.stringMatching(/on a1, so .* approve new$/)])
 })

@@ -10,6 +10,7 @@ export function server({ down = [] as string[], removes = true } = {}) {
   const requests: string[] = []
   const url = (address: string, port: number) => `https://${address}:${port}`
   const reply = ({ body, vars }: { body: string; vars: Record<string, string> }) => {
+    if (body.includes('sleep "$pause"')) return ''
     if (body.includes('member/list'))
       return JSON.stringify({
         members: members.map(({ id, name, address }) => ({
@@ -23,8 +24,8 @@ export function server({ down = [] as string[], removes = true } = {}) {
       return members
         .map(({ name, address }) => `${url(address, 2379)} {"health":"${!down.includes(name)}"}`)
         .join('\n')
-    requests.push(vars.body ?? `delete ${vars.node}`)
-    if (vars.body === undefined) return 'deleted'
+    requests.push(vars.body ?? vars.words?.replace(/^delete nodes (\S+).*/, 'delete $1') ?? '')
+    if (vars.body === undefined) return 'node "a" deleted'
     if (removes) members = members.filter(({ id }) => !vars.body!.includes(id))
     return '{"error":"etcdserver: request timed out"}'
   }

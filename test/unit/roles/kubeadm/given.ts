@@ -4,6 +4,7 @@ import type { Member } from '../../../../roles/lib/kubeadm/members.js'
 import { type PlannedHost, type PlanRequest, planCluster } from '../../../../roles/lib/kubeadm/plan.js'
 import { wantedState } from '../../../../roles/lib/kubeadm/state.js'
 import type { KubeadmFacts, NodeSettings } from '../../../../roles/lib/kubeadm/types.js'
+import type { Node } from '../../../../roles/lib/kubernetes/api/kinds.js'
 
 /** Returns the address of a host: 192.0.2.11 for s1, 192.0.2.21 for a1. */
 export const addressOf = (name: string) => `192.0.2.${name.startsWith('s') ? 1 : 2}${name[1]}`
@@ -90,15 +91,15 @@ export const member = (name: string, changes: Partial<Member> = {}): Member => (
   ...changes,
 })
 
-const nodeLine = (name: string, address = addressOf(name)) =>
-  [
-    name,
-    '',
-    'True',
-    `${address} ${name}`,
-    'v1.33.4',
-    name.startsWith('s') ? '{"node-role.kubernetes.io/control-plane":""}' : '{}',
-  ].join('\t')
+export const nodeObject = (name: string, address = addressOf(name), ready = 'True'): Node => ({
+  kind: 'Node',
+  metadata: { name, labels: name.startsWith('s') ? { 'node-role.kubernetes.io/control-plane': '' } : {} },
+  status: {
+    conditions: [{ type: 'Ready', status: ready }],
+    addresses: [{ address }, { address: name }],
+    nodeInfo: { kubeletVersion: 'v1.33.4' },
+  },
+})
 
 export const queryResult = (
   host: string,
@@ -106,7 +107,7 @@ export const queryResult = (
   members = nodes.filter((name) => name.startsWith('s')).map((name) => member(name)),
 ) => ({
   ...combineAnswers(
-    nodes.map((name) => nodeLine(name)),
+    nodes.map((name) => nodeObject(name)),
     members,
   ),
   ...{ host, members, ca: 'ca' },

@@ -11,14 +11,14 @@ const leave = (host: ApplyHost, node: object, timeout = 1) =>
 
 it('sends one removal request with the exact member ID, even if it times out, then deletes the node', async () => {
   const { host, requests } = server()
-  expect(await leave(host, identity('s3'), 20)).toMatchObject({ stdout_lines: ['gone s3'] })
+  expect(await leave(host, identity('s3'), 20)).toMatchObject({ nodes: [{ name: 's3', outcome: 'gone' }] })
   expect(requests).toEqual(['{"ID":"18293746556473829103"}', 'delete s3'])
 })
 
 it('keeps a node while etcd still lists its member', async () => {
   const { host, requests } = server({ removes: false })
   expect(await leave(host, identity('s3'))).toMatchObject({
-    stdout_lines: [expect.stringMatching(/^kept s3/)],
+    nodes: [{ name: 's3', outcome: 'kept' }],
   })
   expect(requests).not.toContain('delete s3')
 })
@@ -26,7 +26,7 @@ it('keeps a node while etcd still lists its member', async () => {
 it('does not remove a member if the others would lose quorum', async () => {
   const { host, requests } = server({ down: ['s2'] })
   expect(await leave(host, identity('s3'))).toMatchObject({
-    stdout_lines: [expect.stringMatching(/no quorum/)],
+    nodes: [{ outcome: 'kept', reason: expect.stringMatching(/no quorum/) }],
   })
   expect(requests).toEqual([])
 })

@@ -8,7 +8,7 @@ import { limitProblem } from '../../../../roles/lib/plan/rules/reset.js'
 import type { ApplyHost } from '../../../../runner/library/api.js'
 import { asMessages } from '../../../support/problems.js'
 import { identity, server, threeServers } from './etcd-server.js'
-import { addressOf, member, queryResult } from './given.js'
+import { addressOf, member, nodeObject, queryResult } from './given.js'
 
 it('allows taking a server down only if etcd responds and all other members are healthy', async () => {
   const list = await readMembers(server({ down: ['s2'] }).host, 10)
@@ -78,9 +78,7 @@ it('refuses to reset a host that is an etcd member without a node', () => {
 })
 
 it('keeps the member of a server that has the address of a dead node', () => {
-  const row = (name: string, ready: string, host: string) =>
-    [name, '', ready, addressOf(host), 'v1.34.3', '{}'].join('\t')
-  const rows = [row('s1', 'True', 's1'), row('dead', 'Unknown', 's2'), row('s2', 'True', 's2')]
+  const rows = [nodeObject('s1'), nodeObject('dead', addressOf('s2'), 'Unknown'), nodeObject('s2')]
   const view = viewCluster(new Map([['s1', combineAnswers(rows, [member('s1'), member('s2')])]]), [])
   expect(planRemoval({ ...view, hosts: [], names: ['dead'] })).toMatchObject({
     plan: { leave: [{ name: 'dead', etcd: false, addresses: [] }] },

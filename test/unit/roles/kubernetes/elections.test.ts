@@ -18,7 +18,8 @@ if [ -s fails ]; then
   exit 1
 fi
 case $1 in
-  get) echo '{ "metadata": { "name": "agent-1" }, "spec": {} }' ;;
+  get) echo '{ "items": [{ "metadata": { "name": "agent-1" }, "spec": {} }] }' ;;
+  patch) echo '{ "metadata": { "name": "agent-1" }, "spec": { "unschedulable": true } }' ;;
   *) echo "$1 done" ;;
 esac
 `
@@ -43,8 +44,8 @@ describe.each([['dash'], ['bash'], ['busybox ash']])('during an etcd leader elec
     expect(state.node?.name).toBe('agent-1')
     const change = k8sNode.diff(args, state)
     api.write('fails', leaderChangedError)
-    await k8sNode.apply?.(host(), args, change!)
-    expect(api.read('log')).toBe('get\nget\ncordon\ncordon\nget\n')
+    expect(await k8sNode.apply?.(host(), args, change!)).toMatchObject({ node: { unschedulable: true } })
+    expect(api.read('log')).toBe('get\nget\npatch\npatch\n')
   })
 
   it('retries applying objects with the same input', async () => {

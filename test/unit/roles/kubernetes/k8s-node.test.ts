@@ -2,19 +2,18 @@ import { expect, test } from 'vitest'
 import { k8sNode } from '../../../../roles/kube_common/library/k8s_node.js'
 import { heldPods, heldText } from '../../../../roles/lib/kubernetes/budgets.js'
 import type { NodeInfo } from '../../../../roles/lib/kubernetes/node.js'
-import { readNode } from '../../../../roles/lib/kubernetes/node.js'
+import { nodeInfoOf } from '../../../../roles/lib/kubernetes/node.js'
 import { planNode } from '../../../../roles/lib/kubernetes/node-plan.js'
 import { selects } from '../../../../roles/lib/kubernetes/selectors.js'
 
-const node: NodeInfo = readNode(
-  JSON.stringify({
-    metadata: {
-      name: 'agent-1',
-      labels: { pool: 'a' },
-      annotations: { 'example.com/owner': 'ops', old: 'x', empty: '' },
-    },
-  }),
-)
+const node: NodeInfo = nodeInfoOf({
+  kind: 'Node',
+  metadata: {
+    name: 'agent-1',
+    labels: { pool: 'a' },
+    annotations: { 'example.com/owner': 'ops', old: 'x', empty: '' },
+  },
+})
 const plan = (args: object) =>
   planNode(k8sNode.args.parse({ name: 'agent-1', ...args }), { node, pods: ['default/web-1'] })
 
@@ -23,8 +22,8 @@ test('sets and removes annotations, and keeps the others', () => {
   const change = plan({ annotations })
   expect(change?.summary).toEqual(['annotate node agent-1: example.com/owner old size'])
   expect(change?.data[0]?.words).toEqual([
-    ...['annotate', 'node', 'agent-1', '--overwrite'],
-    ...["example.com/owner=it's\ntwo lines", 'old-', 'size=3'],
+    ...['patch', 'nodes', 'agent-1', '--type=merge'],
+    `--patch=${JSON.stringify({ metadata: { annotations: { 'example.com/owner': "it's\ntwo lines", old: null, size: '3' } } })}`,
   ])
   expect(change?.differences).toEqual([
     {
@@ -35,6 +34,14 @@ test('sets and removes annotations, and keeps the others', () => {
     },
   ])
   expect(plan({ annotations: { 'example.com/owner': 'ops', gone: null } })).toBeUndefined()
+})
+
+test('sets a cordon and a label with one patch, after the taints', () => {
+  const change = plan({ schedulable: false, labels: { pool: 'b' }, taints: ['gpu:NoSchedule'] })
+  expect(change?.data.map(({ words }) => words.at(-1))).toEqual([
+    'gpu:NoSchedule',
+    '--patch={"metadata":{"labels":{"pool":"b"}},"spec":{"unschedulable":true}}',
+  ])
 })
 
 test('does not mistake Object.prototype keys for labels or annotations', () => {
@@ -56,7 +63,7 @@ const budget = (name: string, namespace: string, selector: object) => ({
   metadata: { name, namespace },
   spec: { selector },
 })
-const list = (...items: object[]) => JSON.stringify({ items })
+const list = (...items: object[]) => items as never
 
 const drainOutput = `evicting pod default/web-1
 error when evicting pods/"web-1" -n "default" (will retry after 5s): Cannot evict pod as it would violate the pod's disruption budget.
@@ -76,7 +83,7 @@ test('reports pods blocked from eviction with their disruption budgets', () => {
   expect(heldText(blockedPods)).toBe(
     'the PodDisruptionBudget web of pod default/web-1 does not allow its eviction',
   )
-  expect(heldText(heldPods(drainOutput, pods, ''))).toBe(
+  expect(heldText(heldPods(drainOutput, pods, []))).toBe(
     'the PodDisruptionBudget of pod default/web-1 does not allow its eviction',
   )
   expect(heldPods('error: no route', pods, budgets)).toEqual([])

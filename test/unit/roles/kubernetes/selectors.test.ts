@@ -4,7 +4,7 @@ import { hasLabels } from '../../../../roles/lib/kubernetes/selectors.js'
 
 const pod = (name: string, metadata: object = {}, fields: object = {}) => ({
   apiVersion: 'v1',
-  kind: 'Pod',
+  kind: 'Pod' as const,
   metadata: { name, namespace: 'n', ...metadata },
   ...fields,
 })

@@ -1,17 +1,16 @@
 import { describe, expect, it } from 'vitest'
 import { kubeMarkChanges, kubeNodeTable } from '../../../../roles/kube_node/functions/nodes.js'
-import { readMarks } from '../../../../roles/lib/cluster/marks.js'
+import { taintTexts } from '../../../../roles/lib/cluster/marks.js'
 
 interface WantedNode {
   labels: Record<string, unknown>
   taints?: string[]
 }
 
-const node = (labels: Record<string, string>, taints: [string, string, string][] = []) =>
-  readMarks(
-    JSON.stringify(labels),
-    JSON.stringify(taints.map(([key, value, effect]) => ({ key, value, effect }))),
-  )
+const node = (labels: Record<string, string>, taints: [string, string, string][] = []) => ({
+  labels,
+  taints: taintTexts(taints.map(([key, value, effect]) => ({ key, value, effect }))),
+})
 
 function nodeChanges(present: ReturnType<typeof node>, wanted: WantedNode) {
   const { labels, schedulable, settings } = kubeMarkChanges(present, {

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { kubeRemovalDrains } from '../../../../roles/kube_node/functions/drain.js'
 import { type ClusterNode, viewCluster } from '../../../../roles/lib/cluster/cluster-view.js'
 import { quorumOf, removalProblem, restartProblem } from '../../../../roles/lib/cluster/quorum.js'
-import { membersWithoutNode, parseMembers, parseNodes } from '../../../../roles/lib/k3s/node-list.js'
+import { k3sNodeOf, membersWithoutNode, parseMembers } from '../../../../roles/lib/k3s/node-list.js'
 import { planRemoval } from '../../../../roles/lib/membership/removal.js'
 import { reportRemoval } from '../../../../roles/lib/membership/removal-report.js'
 import { asMessages } from '../../../support/problems.js'
@@ -35,12 +35,27 @@ const remove = (nodes: ClusterNode[], names: string[]) =>
 const threeServers = [server('s1'), server('s2'), server('s3')]
 
 describe('the node list', () => {
-  const line = (name: string, conditions: string, etcd = '', removed = '') =>
-    [name, '', conditions, '10.0.0.1,', etcd, etcd, removed, 'v1.34.8+k3s1'].join('\t')
+  const listed = (name: string, conditions: Record<string, string>, etcd = '', removed = '') =>
+    k3sNodeOf({
+      kind: 'Node',
+      metadata: {
+        name,
+        labels: { 'node-role.kubernetes.io/etcd': etcd },
+        annotations: { 'etcd.k3s.cattle.io/removed-node-name': removed },
+      },
+      status: {
+        conditions: Object.entries(conditions).map(([type, status]) => ({ type, status })),
+        addresses: [{ address: '10.0.0.1' }],
+      },
+    })
 
   it('distinguishes servers, voters and removed members', () => {
-    const text = `${line('s1', 'Ready=True,EtcdIsVoter=True,', 'true')}\n${line('s2', 'Ready=False,', 'true', 's2-0a1b2c3d')}\n${line('a1', 'Ready=True,')}\n`
-    expect(parseNodes(text)).toMatchObject([
+    const nodes = [
+      listed('s1', { Ready: 'True', EtcdIsVoter: 'True' }, 'true'),
+      listed('s2', { Ready: 'False' }, 'true', 's2-0a1b2c3d'),
+      listed('a1', { Ready: 'True' }),
+    ]
+    expect(nodes).toMatchObject([
       { name: 's1', ready: true, voter: true, server: true, etcd: true, addresses: ['10.0.0.1'] },
       { name: 's2', ready: false, voter: false, server: true, etcd: false },
       { name: 'a1', ready: true, server: false, etcd: false },
@@ -56,7 +71,7 @@ describe('the node list', () => {
         ],
       }),
     )
-    const nodes = parseNodes(line('s1', 'Ready=True,', 'true'))
+    const nodes = [listed('s1', { Ready: 'True' }, 'true')]
     const [agentlessMember] = membersWithoutNode(members, nodes)
     expect(agentlessMember).toEqual({ name: 'other-00000000', address: 'fd00::2', learner: true })
     expect(membersWithoutNode(members, nodes)).toHaveLength(1)

@@ -100,12 +100,12 @@ it.each([
   ['answers, with a slow clock', [view('a1')], 60, []],
 ])('judges the pods of a Ready node whose host %s by its lease', (_, hosts, age, states) => {
   const lease = (name: string, seconds: number) => ({
-    kind: 'Lease',
+    kind: 'Lease' as const,
     metadata: { name, namespace: 'kube-node-lease' },
     spec: { renewTime: new Date(seconds * 1000).toISOString() },
   })
   const pod = {
-    kind: 'Pod',
+    kind: 'Pod' as const,
     metadata: { name: 'web' },
     spec: { nodeName: 'a1' },
     status: { phase: 'Running' },

@@ -1,6 +1,7 @@
 import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { checkedNodes, pairsOf, unreadyNotes } from '../../../../roles/lib/status/network/pairs.js'
+import type { StartedPods } from '../../../../roles/lib/status/network/pods.js'
 import { resultOf } from '../../../../roles/lib/status/network/result.js'
 
 const known = (name: string, more = {}) => ({
@@ -14,9 +15,16 @@ const known = (name: string, more = {}) => ({
   ...more,
 })
 const nodes = checkedNodes(['a'], [known('a'), known('s')], ['s', 'a'])
-const started = ['pod s Pending 10.42.0.2', 'pod a Pending 10.42.1.2']
-const result = (fromServer: string, lines = started, ports = ['8472/udp']) =>
-  resultOf(nodes, lines, (host) => [host === 's' ? `10.42.1.2 ${fromServer}` : '10.42.0.2 reached'], ports)
+const pod = (node: string, address = '', phase = 'Pending', event: string | null = null) => ({
+  node,
+  address,
+  phase,
+  event,
+})
+const withPods = (...pods: ReturnType<typeof pod>[]): StartedPods => ({ pods, refusal: null })
+const started = withPods(pod('s', '10.42.0.2'), pod('a', '10.42.1.2'))
+const result = (fromServer: string, pods = started, ports = ['8472/udp']) =>
+  resultOf(nodes, pods, (host) => [host === 's' ? `10.42.1.2 ${fromServer}` : '10.42.0.2 reached'], ports)
 
 it('a new node is paired with a Ready server of the run', () => {
   const all = [known('a1'), known('s1', { ready: false }), known('s2'), known('s3'), known('a2')]
@@ -35,7 +43,7 @@ it('a node outside the run is left out if a server of the run takes part', () =>
 
 it('a pod without an address on a node outside the run is no failure', () => {
   const checked = checkedNodes(['a'], [known('s'), known('a')], ['a'])
-  expect(resultOf(checked, ['pod s Pending ', 'pod a Pending 10.42.1.2'], () => [], [])).toEqual({
+  expect(resultOf(checked, withPods(pod('s'), pod('a', '10.42.1.2')), () => [], [])).toEqual({
     problem: null,
     lines: ['Not checked on s: the test pod got no address.'],
   })
@@ -77,22 +85,22 @@ it.each([
 })
 
 it("fails with the kubelet's warning if a pod gets no address", () => {
-  const lines = ['event a Failed to create pod sandbox: no image', started[0]!, 'pod a Pending']
-  expect(result('reached', lines).problem).toMatch(
+  const pods = withPods(started.pods[0]!, pod('a', '', 'Pending', 'Failed to create pod sandbox: no image'))
+  expect(result('reached', pods).problem).toMatch(
     /^pods on a get no address: Failed to create pod sandbox: no image/,
   )
 })
 
 it.each([
   [
-    ['refused denied by a policy'],
+    { pods: [], refusal: 'denied by a policy' },
     'reached',
     /Not checked: the cluster refuses the test pods: denied by a policy/,
   ],
-  [[started[0]!, 'pod a Failed'], 'reached', /Not checked on a/],
+  [withPods(started.pods[0]!, pod('a', '', 'Failed')), 'reached', /Not checked on a/],
   [started, 'untested', /Not checked from s: this needs bash or wget/],
-])('says what it cannot check: %j, %s', (lines, outcome, message) => {
-  const { problem, lines: shown } = result(outcome, lines)
+])('says what it cannot check: %j, %s', (pods, outcome, message) => {
+  const { problem, lines: shown } = result(outcome, pods)
   expect([problem, shown.join()]).toEqual([null, expect.stringMatching(message)])
 })
 

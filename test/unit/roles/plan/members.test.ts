@@ -136,24 +136,24 @@ it.each<[Partial<MembershipRequest>, string[], object]>([
 it('joins no untouched host while the spares are unknown, and keeps their record', () => {
   expect(chosen({}, { spares: withoutApi })).toMatchObject({ spare: ['a3'] })
   expect(chosen({}, { spares: withoutApi, untouched: [] })).toMatchObject({ spare: [] })
-  const spares = readSpares({ rc: 1 })
+  const spares = readSpares(null)
   expect(chosen({ removes: 'surplus' }, { spares })).toMatchObject({ join: [], idle: [], record: null })
   expect(chosen(scaled(1), { spares })).toContain('the spare hosts are unknown')
 })
 
 it('the ConfigMap tsplay-spares opens in format 1', () => {
-  const stdout = readStored('spares.json')
-  expect(readSpares({ stdout })).toEqual({ hosts: ['gpu-2', 'gpu-3'] })
-  expect(spareConfigMap(['gpu-2', 'gpu-3']).data).toEqual(JSON.parse(stdout).data)
-  expect(readSpares({ stdout: '' })).toEqual({ hosts: [] })
-  for (const other of [stdout.replace('"1"', '"2"'), '{"data":{}}', '{}', 'error'])
-    expect(readSpares({ stdout: other })).toHaveProperty('unknown')
+  const json = readStored('spares.json')
+  expect(readSpares(json)).toEqual({ hosts: ['gpu-2', 'gpu-3'] })
+  expect(spareConfigMap(['gpu-2', 'gpu-3']).data).toEqual(JSON.parse(json).data)
+  expect(readSpares('')).toEqual({ hosts: [] })
+  for (const other of [json.replace('"1"', '"2"'), '{"data":{}}', '{}', 'error'])
+    expect(readSpares(other)).toHaveProperty('unknown')
 })
 
 it('the ConfigMap tsplay-spares opens with a reserve', () => {
-  const stdout = readStoredFiles('spares-reserve')['configmap.json']!
-  expect(readSpares({ stdout })).toEqual({ hosts: [], reserve: ['gpu-1'] })
-  expect(spareConfigMap([], ['gpu-1']).data).toEqual(JSON.parse(stdout).data)
+  const json = readStoredFiles('spares-reserve')['configmap.json']!
+  expect(readSpares(json)).toEqual({ hosts: [], reserve: ['gpu-1'] })
+  expect(spareConfigMap([], ['gpu-1']).data).toEqual(JSON.parse(json).data)
 })
 
 it.each([

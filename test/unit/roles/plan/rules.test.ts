@@ -91,9 +91,23 @@ describe('a drain', () => {
 
   it('is announced with the pods that hold it up', () => {
     const row = (name: string, owner: string, phase = 'Running') =>
-      ['shop', name, 'a1', phase, owner, '{"app":"db"}'].join('\t')
+      ({
+        kind: 'Pod',
+        metadata: {
+          name,
+          namespace: 'shop',
+          labels: { app: 'db' },
+          ownerReferences: owner ? [{ kind: owner }] : [],
+        },
+        spec: { nodeName: 'a1' },
+        status: { phase },
+      }) as const
     const budget = (name: string, disruptionsAllowed: number) => ({
-      ...{ apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', metadata: { name, namespace: 'shop' } },
+      ...{
+        apiVersion: 'policy/v1',
+        kind: 'PodDisruptionBudget' as const,
+        metadata: { name, namespace: 'shop' },
+      },
       ...{ spec: { selector: { matchLabels: { app: 'db' } } }, status: { disruptionsAllowed } },
     })
     const rows = [

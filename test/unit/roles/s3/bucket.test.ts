@@ -67,7 +67,7 @@ it('takes the settings from the environment, the Secret, the server and snapshot
     'etcd-s3-folder': 'f',
   }
   const environment = ['AWS_ACCESS_KEY_ID=old', 'AWS_SECRET_ACCESS_KEY=s']
-  expect(k3sBucketSettings(environment, JSON.stringify({ data }), server, { folder: 'g' })).toEqual({
+  expect(k3sBucketSettings(environment, data, server, { folder: 'g' })).toEqual({
     'access-key': 'k',
     'secret-key': 's',
     'endpoint-ca': btoa('PEM'),
@@ -137,7 +137,7 @@ it.each([
       ...(!isReady && { error: { message: 'Access Denied' } }),
     },
   }))
-  expect(k3sUploadFailure(JSON.stringify({ items }), 's1')).toEqual(
+  expect(k3sUploadFailure(items as never, 's1')).toEqual(
     fails ? expect.stringContaining('Access Denied') : null,
   )
 })
@@ -188,7 +188,7 @@ it.each([
   [{ proxy: 'none' }, { proxy: 'none', noProxy: undefined }],
 ])('uses the proxy that k3s uses, with %j', (given, expected) => {
   const environment = ['HTTPS_PROXY=http://secure:3128', 'http_proxy=http://plain:3128', 'NO_PROXY=.local']
-  expect(bucketOf(k3sBucketSettings(environment, '', withKeys, given))).toMatchObject(expected)
+  expect(bucketOf(k3sBucketSettings(environment, {}, withKeys, given))).toMatchObject(expected)
 })
 
 it.each([
@@ -198,5 +198,5 @@ it.each([
   ['/shop', '/shop/'],
   ['a//b', 'a/b/'],
 ])('reads the folder %j under the keys that k3s writes', (folder, prefix) => {
-  expect(bucketOf(k3sBucketSettings([], '', withKeys, { folder }))?.prefix).toBe(prefix)
+  expect(bucketOf(k3sBucketSettings([], {}, withKeys, { folder }))?.prefix).toBe(prefix)
 })

@@ -9,9 +9,13 @@ import { settingLines } from '../../../../roles/lib/plan/own-settings.js'
 import { podsNotRunning } from '../../../../roles/lib/status/items.js'
 
 const ready = (status: string) => ({ conditions: [{ type: 'Ready', status }] })
-const node = (name: string, status: string) => ({ kind: 'Node', metadata: { name }, status: ready(status) })
+const node = (name: string, status: string) => ({
+  kind: 'Node' as const,
+  metadata: { name },
+  status: ready(status),
+})
 const pod = (nodeName: string, { owner = 'ReplicaSet', isReady = 'True', phase = 'Running' } = {}) => ({
-  kind: 'Pod',
+  kind: 'Pod' as const,
   metadata: { name: 'web', namespace: 'shop', ownerReferences: [{ kind: owner }] },
   spec: { nodeName, volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'orders' } }] },
   status: { phase, containerStatuses: [{ ready: true }], ...ready(isReady) },
@@ -30,7 +34,7 @@ it.each([
 })
 
 describe('the volume of a Pending pod', () => {
-  const waits = kubeAwaitedClaims(JSON.stringify({ items: [pod('a1', { phase: 'Pending' }), pod('a1')] }))
+  const waits = kubeAwaitedClaims([pod('a1', { phase: 'Pending' }), pod('a1')])
   const volume = (claim: string, path: string) =>
     ({ name: 'pv', claim, released: false, kind: 'node', path, nodes: ['a1'], keepers: ['a1'] }) as const
   const volumes = [volume('shop/orders', '/srv/orders'), volume('shop/unused', '/srv/unused')]
@@ -44,7 +48,7 @@ describe('the volume of a Pending pod', () => {
       phase: 'Running',
       containerStatuses: [{ state: { waiting: { reason: 'ContainerCreating' } } }],
     }
-    expect(kubeAwaitedClaims(JSON.stringify({ items: [{ ...pod('a1'), status }] }))).toEqual(waits)
+    expect(kubeAwaitedClaims([{ ...pod('a1'), status }])).toEqual(waits)
   })
 
   it('is looked for on its node', () => {

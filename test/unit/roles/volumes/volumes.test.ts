@@ -1,10 +1,11 @@
 import { describe, expect, it } from 'vitest'
+import type { PersistentVolume } from '../../../../roles/lib/kubernetes/api/kinds.js'
 import { beyondSize } from '../../../../roles/lib/membership/pool-sizes.js'
 import { volumeLines } from '../../../../roles/lib/membership/reset-volumes.js'
 import { planScale } from '../../../../roles/lib/membership/scale.js'
 import { meetsAffinity } from '../../../../roles/lib/volumes/affinity.js'
 import { describeVolume, lossCounter, lossProblem, lostVolumes } from '../../../../roles/lib/volumes/loss.js'
-import { type PersistentVolume, type Replica, volumesOf } from '../../../../roles/lib/volumes/volumes.js'
+import { type Replica, volumesOf } from '../../../../roles/lib/volumes/volumes.js'
 
 const hostname = 'kubernetes.io/hostname'
 const zone = 'topology.kubernetes.io/zone'
@@ -18,6 +19,7 @@ const on = (key: string, ...values: string[]) => ({
   },
 })
 const pv = (name: string, spec: object, phase = 'Bound', annotations = {}): PersistentVolume => ({
+  kind: 'PersistentVolume',
   metadata: { name: `pvc-${name}`, creationTimestamp: '2026-02-01T00:00:00Z', annotations },
   spec: { claimRef: { namespace: 'shop', name }, persistentVolumeReclaimPolicy: 'Delete', ...spec },
   status: { phase },

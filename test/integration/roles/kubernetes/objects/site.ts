@@ -31,7 +31,6 @@ export function applyPlaybook(helm: string): string {
     kube_applies: true,
     k3s_disabled: [],
     kube_kubectl: kubectl.join(' '),
-    kube_kubectl_argv: kubectl,
     k3s_addons_speaker: 'local',
     k3s_addons_helm: {
       kubeconfig: server.env.KUBECONFIG,
