@@ -5,7 +5,8 @@ import {
   playbookSpelling,
   type Spelling,
 } from '../advice.js'
-import { loginArguments, repeatedArguments, shellWord } from './next-command.js'
+import { maskedArguments, shellWord, tokensOf } from './masked-arguments.js'
+import { argumentsForOtherHosts, repeatedArguments } from './next-command.js'
 
 /** How the command of a run was typed, unless it names a playbook. */
 export interface CommandForm {
@@ -28,9 +29,10 @@ export function spellingOf(
     form ? form.words(command ?? form.name, options).slice(1) : extraVarWords(options)
   const wordsOf = ({ command, options = {}, flags = [], limit }: Command): string[] => {
     const limited = limit ? [...flags, '--limit', limit] : flags
+    const repeat = limit === undefined ? repeatedArguments : argumentsForOtherHosts
     if (command === undefined)
       return [
-        ...repeatedArguments(argv ?? [form!.name, ...sources], limit === undefined),
+        ...repeat(argv ?? [form!.name, ...sources]),
         ...[...optionWords(options), ...limited].map(shellWord),
       ]
     const words = form
@@ -44,4 +46,20 @@ export function spellingOf(
     mention: form ? (command) => ['tsplay', ...wordsOf(command)].join(' ') : playbookSpelling.mention,
     options: (options, command) => optionWords(options, command).map(shellWord).join(' '),
   }
+}
+
+/** Every command needs these options to read the inventory and to log in. */
+const loginOptions = /^(?:user|private-key|host-key-checking|(?:connection|become|ask|vault|ssh)(?:-.*)?)$/
+
+/** Returns the masked login options of this run, for the advice to run another command. */
+function loginArguments(argv: readonly string[]): string[] {
+  const words = tokensOf(argv).flatMap((token) => {
+    if (token.kind !== 'option') return []
+    const isNeeded =
+      token.name === 'extra-vars'
+        ? /^(?:@|ansible_\S*$)/.test(token.value ?? '')
+        : loginOptions.test(token.name)
+    return isNeeded ? [token.rawName, token.value ?? []].flat() : []
+  })
+  return maskedArguments(words)
 }

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { shellWord } from '../app/next-command.js'
+import { shellWord } from '../app/masked-arguments.js'
 import { readAnsibleSettings } from '../app/options/ansible-settings.js'
 import type { AppOptions } from '../app/options/options.js'
 import { usage } from '../errors.js'
