@@ -1,10 +1,7 @@
 import { expect, it } from 'vitest'
-import {
-  kubeLoadBalancers,
-  kubeMissingRules,
-  kubeOutdatedRules,
-  kubeUnknownPeers,
-} from '../../../../roles/firewall/functions/firewall.js'
+import { kubeLoadBalancers } from '../../../../roles/firewall/functions/load-balancers.js'
+import { kubeMissingRules, kubeOutdatedRules } from '../../../../roles/firewall/functions/nftables.js'
+import { kubeUnknownPeers } from '../../../../roles/firewall/functions/peers.js'
 import { k3sMajorityStopped } from '../../../../roles/k3s_cluster/functions/cluster.js'
 import {
   k3sLeavingAddresses,

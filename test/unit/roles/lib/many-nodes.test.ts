@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { kubeGroupedPeers } from '../../../../roles/firewall/functions/firewall.js'
+import { kubeGroupedPeers } from '../../../../roles/firewall/functions/peers.js'
 import { compact, without } from '../../../../roles/lib/host/firewall/blocks.js'
 import { firewallTable } from '../../../../roles/lib/host/firewall/open-ports.js'
 import { type GivenPeer, readPeer } from '../../../../roles/lib/host/firewall/sources.js'
