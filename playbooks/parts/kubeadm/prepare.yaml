@@ -1,7 +1,11 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
-- part: Plans the steps for kubeadm_mode, and prepares the hosts. No running node is changed.
+# The importing playbook sets two variables:
+# - kubeadm_mode is `cluster` if the run may change everything, and `upgrade` if it changes only the version of joined nodes.
+# - kubeadm_part_hosts is set only by rebuild.yaml. It limits this part to the empty servers that a restore builds a cluster on.
+- part: Plans the steps of kubeadm, and prepares the hosts. No running node is changed.
   tsplay_version: 0.10.0-dev
 
+# An upgrade and a rebuild leave the separate etcd hosts alone, so this play has no hosts then.
 - name: Check the etcd hosts and plan their steps
   hosts: "<%= kubeadm_mode === 'cluster' && vars.kubeadm_part_hosts === undefined ? kubeadm_etcd_users : [] %>"
   become: true
@@ -37,14 +41,15 @@
     - include_role: { name: kubeadm_cluster, tasks_from: adopt }
       when: facts.kubeadm.foreign
 
-    - include_role: { name: node_prep }
-      when: kubeadm_mode === 'cluster'
+    # An upgrade does not change the settings of the host.
+    - when: kubeadm_mode === 'cluster'
+      block:
+        - include_role: { name: node_prep }
 
-    - include_role: { name: container_runtime }
-      when: kubeadm_mode === 'cluster' && !kubeadm_state.adopted
+        - include_role: { name: container_runtime }
+          when: "!kubeadm_state.adopted"
 
-    - import_role: { name: firewall }
-      when: kubeadm_mode === 'cluster'
+        - import_role: { name: firewall }
 
     - include_role: { name: kubeadm_node, tasks_from: install }
 
