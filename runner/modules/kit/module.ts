@@ -81,9 +81,9 @@ export interface Controller {
 export type Resource = string
 
 /** A planned change. `data` is passed on to `apply`. */
-export interface Change<C = undefined, P = Phrase> {
+export interface Change<C = undefined> {
   /** What changes: `{ action: 'create', subject: '/etc/x' }`, or a short phrase such as `restart nginx`. */
-  readonly summary: readonly P[]
+  readonly summary: readonly Phrase[]
   readonly differences?: readonly Difference[]
   /** The data by which a saved plan recognizes this change. Default: the arguments and the differences. */
   readonly content?: unknown
@@ -97,10 +97,6 @@ export interface Change<C = undefined, P = Phrase> {
   readonly waits?: true | 'time'
   readonly data: C
 }
-
-/** A change as its own module sees it. The module knows whether it wrote the summary as text or as objects. */
-// biome-ignore lint/suspicious/noExplicitAny: no other type lets modules of 0.6.0 read text, and later ones write objects.
-export type OwnChange<C = undefined> = Change<C, any>
 
 /** The fields of a registered result, such as `rc`, `stdout` or `stat`. The engine sets `changed` and `failed`. */
 export type ResultFields = Readonly<Record<string, unknown>>
@@ -198,12 +194,12 @@ export interface Module<A = unknown, S = unknown, C = unknown, Applied = ResultF
    * mode, for a planned change.
    * @throws ModuleFailure if applying would fail, or Unpredictable if that cannot be determined
    */
-  findMissing?(host: ProbeHost, args: A, change: OwnChange<C>): Promise<readonly Resource[]>
+  findMissing?(host: ProbeHost, args: A, change: Change<C>): Promise<readonly Resource[]>
   /**
    * Applies the change, writing atomically. The returned fields override those of `result`. Return `changed: false` if applying
    * reveals that nothing changed.
    */
-  apply(host: ApplyHost, args: A, change: OwnChange<C>): Promise<Applied>
+  apply(host: ApplyHost, args: A, change: Change<C>): Promise<Applied>
   /** Returns the result fields that do not depend on `apply`. */
   result?(args: A, state: S): Probed
   /** Whether `result` describes the planned change, so that later tasks may read it in check mode too. */
