@@ -9,7 +9,7 @@ export function spanWithin({ origin, value }: Variable, path: readonly string[] 
   const { file, start, end } = value.span
   let found: Span | undefined
   for (const word of path.filter(Boolean)) {
-    const pattern = new RegExp(`(?<![\\w-])(?<!\\s#.*)${word.replace(/\W/g, '\\$&')}(?![\\w-])`, 'g')
+    const pattern = new RegExp(`(?<![\\w-])(?<!\\s#.*)${RegExp.escape(word)}(?![\\w-])`, 'g')
     pattern.lastIndex = found?.end ?? start
     const at = pattern.exec(file.text)?.index ?? end
     if (at >= end) break

@@ -55,7 +55,7 @@ export function fingerprintOf(prediction: Prediction, options: AppOptions, cwd: 
   const { key, redactor, findings, loadedFiles, taskFiles } = prediction
   const shipped = (['roles', 'playbooks'] as const).map((name) => shippedFolder(name, diskFiles()))
   const checkout = checkoutOf(options, cwd)
-  const roots = [...shipped, checkout].map((root) => root.replace(/[^\w/]/g, '\\$&'))
+  const roots = [...shipped, checkout].map((root) => RegExp.escape(root))
   const root = new RegExp(`(?<![\\w./-])(?:${roots.join('|')})(?![\\w.-])`, 'g')
   const portable = (text: string): string => text.replace(root, '.')
   const entry = (name: string, text: string) => ({

@@ -54,7 +54,7 @@ export function checkMisspelt(settings: Settings, report: Report): void {
 
 /** Searches the source for `vars.NAME` and `hostvars[host].NAME`, which `used` omits. Bare names may be in comments. */
 function isRead(name: string, files: ReadonlySet<SourceFile>): boolean {
-  const word = name.replace(/\W/g, '\\$&')
+  const word = RegExp.escape(name)
   const pattern = new RegExp(
     String.raw`vars(?:\[.*\]|\.\w+)?\??\.${word}\b|['"]${word}['"]\s*(?:[\])]|,\s*default)`,
   )

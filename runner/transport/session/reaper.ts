@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises'
 import type { Channel } from './channel.js'
 import type { Job } from './job.js'
 import type { KillTarget } from './kill.js'
@@ -83,7 +84,6 @@ export class Reaper {
   /** Waits until `condition` is true, the shell exits or the grace period expires. */
   async #until(condition: () => boolean): Promise<void> {
     const deadline = Date.now() + (this.#options.killGraceMs ?? 5000)
-    while (!condition() && !this.#shell.ended() && Date.now() < deadline)
-      await new Promise((resolve) => setTimeout(resolve, 20))
+    while (!condition() && !this.#shell.ended() && Date.now() < deadline) await sleep(20)
   }
 }

@@ -6,7 +6,7 @@ import type { ChartFiles } from './archive.js'
 function globOf(pattern: string): RegExp {
   const source = pattern.replace(/\[[^\]]+\]|\\?./g, (part) => {
     if (part === '*' || part === '?') return part === '*' ? '[^/]*' : '[^/]'
-    return part.length > 2 ? part : part.at(-1)!.replace(/\W/, '\\$&')
+    return part.length > 2 ? part : RegExp.escape(part.at(-1)!)
   })
   return new RegExp(`^${source}$`)
 }
