@@ -39,6 +39,7 @@ export { type ArgumentOption, checkOption } from '../modules/control/validate-ar
 export { filesOfTar } from '../modules/files/archive/tar-files.js'
 export { copy } from '../modules/files/copy.js'
 export { expandPath, findPath } from '../modules/files/lib/fragments.js'
+export { curlOrWget } from '../modules/files/lib/web-get.js'
 export { tarOfTexts } from '../modules/files/sync/tar.js'
 export { template } from '../modules/files/template.js'
 export { sortedPorts } from '../modules/firewall/ufw/rule.js'

@@ -1,5 +1,5 @@
 import { type Controller, ModuleFailure, type ProbeHost, z } from 'tsplay'
-import { expandPath, findPath, name, nameList, shellScript, withoutNul } from 'tsplay/kit'
+import { curlOrWget, expandPath, findPath, name, nameList, shellScript, withoutNul } from 'tsplay/kit'
 import { apiName } from './args.js'
 import { type Client, getKind } from './client.js'
 import { type Defaults, readDefinitions } from './definitions.js'
@@ -42,10 +42,11 @@ const urlScript = shellScript(
   'download-definition',
   'probe',
   ['url'],
-  `if command -v curl >/dev/null 2>&1; then curl -fsSL --globoff "$url"
-elif command -v wget >/dev/null 2>&1; then wget -q -O - "$url"
-else echo 'neither curl nor wget is installed on this host' >&2; exit 1
-fi`,
+  curlOrWget({
+    curl: 'curl -fsSL --globoff "$url"',
+    wget: 'wget -q -O - "$url"',
+    neither: "echo 'neither curl nor wget is installed on this host' >&2; exit 1",
+  }),
 )
 
 /** If `src` is a file on the controller, reads it into `definition`. */

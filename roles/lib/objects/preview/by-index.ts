@@ -1,13 +1,19 @@
 import { buffer } from 'node:stream/consumers'
 import { gunzipSync } from 'node:zlib'
 import type { ProbeHost } from 'tsplay'
-import { didYouMean, httpGet, outputLines, shellScript } from 'tsplay/kit'
+import { curlOrWget, didYouMean, httpGet, outputLines, shellScript } from 'tsplay/kit'
 import { chooseVersion, readIndex } from '../chart/versions.js'
 import { originOf } from '../input/origin.js'
 import type { ChartArgs } from '../input/request.js'
 import type { Fetched } from './preview.js'
 
 const lacksTools = 127
+
+const downloadToFile = curlOrWget({
+  curl: 'curl -fsSLg --connect-timeout "$(((seconds + 5) / 6))" --max-time "$seconds" -o "$file" -- "$url" || exit 1',
+  wget: 'timeout "$seconds" wget -O "$file" -- "$url" || exit 1',
+  neither: `exit ${lacksTools}`,
+})
 
 const script = shellScript(
   'download-chart-file',
@@ -16,10 +22,7 @@ const script = shellScript(
   `file=$(mktemp) || exit 1
 trap 'rm -f -- "$file"' EXIT
 trap 'exit 143' HUP INT TERM
-if command -v curl >/dev/null 2>&1; then curl -fsSLg --connect-timeout "$(((seconds + 5) / 6))" --max-time "$seconds" -o "$file" -- "$url" || exit 1
-elif command -v wget >/dev/null 2>&1; then timeout "$seconds" wget -O "$file" -- "$url" || exit 1
-else exit ${lacksTools}
-fi
+${downloadToFile}
 gzip -1 <"$file" || exit ${lacksTools}`,
 )
 

@@ -124,6 +124,16 @@ web_why() {
 }
 `
 
+/**
+ * Returns a script that runs the command for the client that the host has, and prefers curl. It serves downloads that need their own
+ * time limits or exit codes, and so cannot use `web_get`.
+ */
+export const curlOrWget = (commands: { curl: string; wget: string; neither: string }): string =>
+  `if command -v curl >/dev/null 2>&1; then ${commands.curl}
+elif command -v wget >/dev/null 2>&1; then ${commands.wget}
+else ${commands.neither}
+fi`
+
 /** Prints the content of a URL. */
 export const readUrl = shellScript(
   'read-url',
