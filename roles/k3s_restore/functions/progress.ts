@@ -10,13 +10,14 @@ import type { Lists } from 'tsplay/roles/lib/kubernetes/api/kinds.js'
  * others record `aside` after moving their old data. A record with another ID is from an earlier restore, and is ignored.
  */
 export const k3sRestoreProgress = pure(
-  (id: string, servers: Hosts, hostvars: HostVars<{ k3s_restore_state?: TaskResult }>) =>
-    Object.fromEntries(
-      servers.flatMap((host) => {
-        const [found, stage, began] = (hostvars[host]!.k3s_restore_state?.text ?? '').trim().split(' ')
-        return found === id ? [[host, { stage, began }] as const] : []
-      }),
-    ),
+  (id: string, servers: Hosts, hostvars: HostVars<{ k3s_restore_state?: TaskResult }>) => {
+    const records = servers.flatMap((host) => {
+      const [found, stage, began] = (hostvars[host]!.k3s_restore_state?.text ?? '').trim().split(' ')
+      return found === id ? [[host, { stage, began }] as const] : []
+    })
+    // Without a record of the restored server, the restore begins again, and the others must follow it again.
+    return Object.fromEntries(records.some(([, { stage }]) => stage !== 'aside') ? records : [])
+  },
 )
 
 /**

@@ -52,9 +52,16 @@
   file: { path: '<%= k3s_server_data_dir %>/server/<%= item %>', state: absent }
   loop: [.tsplay-token-next, .tsplay-token-before]
 
+# The restored server comes first. With only its record left, a repeated restore would stop the members that it needs.
 - name: Remove the restore state files
   file: { path: <%= item %>, state: absent }
-  loop: <%= [k3s_restore_upload_dir, k3s_kept_token, k3s_restore_progress_file] %>
+  loop: &state_files <%= [k3s_restore_upload_dir, k3s_kept_token, k3s_restore_progress_file] %>
+  when: k3s_is_restore_server
+
+- name: Remove the restore state files of the other servers
+  file: { path: <%= item %>, state: absent }
+  loop: *state_files
+  when: "!k3s_is_restore_server"
 
 - name: Show the next steps
   debug:

@@ -6,11 +6,7 @@ import { localHost } from '../../support/local-host.js'
 import { temporaryFolder } from '../../support/playbook.js'
 
 /** Runs modules on a host with these scripts in its PATH. The scripts run in the directory of `files`. */
-export function withPrograms(
-  scripts: Record<string, string>,
-  files: Record<string, string>,
-  shell = ['dash'],
-) {
+export function withPrograms(scripts: Record<string, string>, files: Record<string, string>, shell = 'dash') {
   const programs = Object.entries(scripts).map(([name, body]) => [
     name,
     `#!/bin/sh\ncd "\${0%/*}" || exit\n${body}\n`,
@@ -18,7 +14,7 @@ export function withPrograms(
   const dir = temporaryFolder({ ...files, ...Object.fromEntries(programs) })
   for (const name of Object.keys(scripts)) chmodSync(join(dir, name), 0o755)
   const target = {
-    host: localHost(shell, { PATH: `${dir}:${process.env.PATH}` }),
+    host: localHost(shell === 'busybox' ? [shell, 'ash'] : [shell], { PATH: `${dir}:${process.env.PATH}` }),
     controller: localController(dir),
   }
   return {

@@ -1,8 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { findShell } from '../../support/tools.js'
+import { shellNames } from '../../lab/modules/shells.js'
 import { withPrograms } from './fake-programs.js'
-
-const shells = [['dash'], ['bash'], ['busybox', 'ash']].filter(([name]) => findShell(name!))
 
 const etcd = { 'node-role.kubernetes.io/etcd': 'true' }
 const nodeText = (labels = {}, annotations = {}) =>
@@ -22,7 +20,7 @@ case "$1 $2" in
   'delete nodes') [ ! -e forbids ] || { echo 'error: forbidden' >&2; exit 1; }; rm "$3.node" ;;
 esac`
 
-async function leave(shell: string[], nodes: object[], files: Record<string, string>, more = {}) {
+async function leave(shell: string, nodes: object[], files: Record<string, string>, more = {}) {
   const removed = nodeText(etcd, { 'etcd.k3s.cattle.io/removed-node-name': 'done' })
   const { run, read } = withPrograms({ kubectl }, { removed, ...files }, shell)
   const result = await run('k3s_leave', { nodes: nodes.map((node) => ({ member: null, ...node })), ...more })
@@ -31,7 +29,7 @@ async function leave(shell: string[], nodes: object[], files: Record<string, str
   return { outcomes: result.nodes, calls, changes, read }
 }
 
-describe.each(shells)('in %s', (...shell) => {
+describe.each(shellNames)('in %s', (shell) => {
   it('creates a Node for an agentless server, so that k3s removes its etcd member', async () => {
     const member = { name: 'edge-0a1b2c3d', address: 'fd00::2' }
     const { outcomes, changes, read } = await leave(shell, [{ name: 'edge', member }], {})
@@ -57,7 +55,7 @@ describe.each(shells)('in %s', (...shell) => {
 })
 
 it('retries a member removal that etcd refused', async () => {
-  const { outcomes, changes } = await leave(['dash'], [{ name: 's1' }], {
+  const { outcomes, changes } = await leave('dash', [{ name: 's1' }], {
     's1.node': nodeText(etcd),
     refuses: '',
   })
@@ -67,7 +65,7 @@ it('retries a member removal that etcd refused', async () => {
 
 it('keeps a server whose member stays, takes its request back, and goes on with the next node', async () => {
   const files = { 's1.node': nodeText(etcd), 'a1.node': nodeText(), holds: '' }
-  const { outcomes, calls } = await leave(['dash'], [{ name: 's1' }, { name: 'a1' }], files, {
+  const { outcomes, calls } = await leave('dash', [{ name: 's1' }, { name: 'a1' }], files, {
     member_timeout: 0.5,
   })
   expect(outcomes).toMatchObject([
@@ -78,7 +76,7 @@ it('keeps a server whose member stays, takes its request back, and goes on with 
 })
 
 it('removes an agent without touching etcd, and reports a missing node as absent', async () => {
-  const { outcomes, changes } = await leave(['dash'], [{ name: 'a1' }, { name: 'a2' }], {
+  const { outcomes, changes } = await leave('dash', [{ name: 'a1' }, { name: 'a2' }], {
     'a1.node': nodeText(),
   })
   expect(outcomes).toMatchObject([{ outcome: 'gone' }, { outcome: 'absent' }])
@@ -87,7 +85,7 @@ it('removes an agent without touching etcd, and reports a missing node as absent
 
 it('keeps the password of a node that stays, and the token of a joining agent', async () => {
   const files = { 'a1.node': nodeText(), forbids: '' }
-  const { outcomes, changes } = await leave(['dash'], [{ name: 'a1' }], files, { joining_agent: 'a1' })
+  const { outcomes, changes } = await leave('dash', [{ name: 'a1' }], files, { joining_agent: 'a1' })
   expect(outcomes).toMatchObject([{ outcome: 'kept', reason: 'error: forbidden' }])
   expect(changes).toEqual(['delete nodes'])
 })

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { shellNames } from '../../lab/modules/shells.js'
 import { withPrograms } from './fake-programs.js'
 
 const journalctl = "echo 'Timeout: Too large resource version: 9, current: 5'"
@@ -9,6 +10,19 @@ read -r line <$file; sed -i '1{$!d}' $file
 [ "$line" != down ] || exit 1
 for version in $line; do items=$items,'{"metadata":{"name":"a","uid":"u","resourceVersion":"'$version'"},"data":{"key":"c2VjcmV0"}}'; done
 echo "{\\"items\\":[\${items#,}]}"`
+
+it.each(shellNames)('asks the API only if the log shows the symptom, under %s', async (shell) => {
+  const calls = async (log: string) => {
+    const { run, read } = withPrograms(
+      { journalctl: log, kubectl: 'echo >>calls; exit 1' },
+      { calls: '' },
+      shell,
+    )
+    await run('k3s_stalled_cache', { unit: 'k3s' })
+    return read('calls').length
+  }
+  expect([await calls('echo started'), await calls(journalctl)]).toEqual([0, 1])
+})
 
 it.each([
   ['keeps a deleted Secret', '1 5\n', '1\n', true],

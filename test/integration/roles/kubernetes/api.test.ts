@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { expect, it, vi } from 'vitest'
 import { keyText } from '../../../../roles/lib/pki/pem.js'
 import { newKey } from '../../../../roles/lib/pki/sign.js'
+import { shellNames } from '../../../lab/modules/shells.js'
 import { useApiServer } from '../../../support/kubernetes.js'
 
 vi.setConfig({ testTimeout: 120_000, hookTimeout: 120_000 })
@@ -25,29 +26,26 @@ const object = (kind: string, name: string, fields = {}, metadata = {}) => ({
   ...fields,
 })
 
-it.each(['dash', 'bash', 'busybox'])(
-  'lists selected fields, or says why it cannot, under %s',
-  async (shell) => {
-    const ports = [{ port: 80, name: 'web' }]
-    await create(object('Service', shell, { spec: { ports } }, { labels: { shell } }))
-    const args = {
-      resource: 'services',
-      label_selector: `shell=${shell}`,
-      fields: ['spec.ports.port'],
-      required: true,
-    }
-    expect(await call('kube_list', args, { shell })).toEqual({
-      services: [
-        { kind: 'Service', metadata: { name: shell, namespace: 'default' }, spec: { ports: [{ port: 80 }] } },
-      ],
-    })
-    expect(await call('kube_list', { ...args, name: 'none' }, { shell })).toEqual({ services: [] })
-    await expect(call('kube_list', { ...args, ...down }, { shell })).rejects.toThrow('refused')
-    expect(await call('kube_list', { ...args, ...down, required: false }, { shell })).toEqual({
-      error: expect.stringContaining('refused'),
-    })
-  },
-)
+it.each(shellNames)('lists selected fields, or says why it cannot, under %s', async (shell) => {
+  const ports = [{ port: 80, name: 'web' }]
+  await create(object('Service', shell, { spec: { ports } }, { labels: { shell } }))
+  const args = {
+    resource: 'services',
+    label_selector: `shell=${shell}`,
+    fields: ['spec.ports.port'],
+    required: true,
+  }
+  expect(await call('kube_list', args, { shell })).toEqual({
+    services: [
+      { kind: 'Service', metadata: { name: shell, namespace: 'default' }, spec: { ports: [{ port: 80 }] } },
+    ],
+  })
+  expect(await call('kube_list', { ...args, name: 'none' }, { shell })).toEqual({ services: [] })
+  await expect(call('kube_list', { ...args, ...down }, { shell })).rejects.toThrow('refused')
+  expect(await call('kube_list', { ...args, ...down, required: false }, { shell })).toEqual({
+    error: expect.stringContaining('refused'),
+  })
+})
 
 it('lists more than the output of a script may hold', async () => {
   const data = { text: 'tsplay\n'.repeat(140_000) }
@@ -108,8 +106,7 @@ it('reports a deletion only if there was an object', async () => {
     { label_selector: 'old=yes' },
     { names: ['two'], namespace: 'default', wait: true },
   ]) {
-    const remove = async () =>
-      (await call('kube_delete', { resource: 'secrets', ...target })).changed
+    const remove = async () => (await call('kube_delete', { resource: 'secrets', ...target })).changed
     expect([await remove(), await remove()]).toEqual([true, false])
   }
   await expect(call('kube_delete', { resource: 'secrets' })).rejects.toThrow('names or a selector')

@@ -91,6 +91,11 @@ it('a restore ignores the progress of another restore', () => {
   })
 })
 
+it('a restore begins again if only the other servers have kept their records', () => {
+  const hostvars = { s1: {}, s2: { k3s_restore_state: { text: 'now aside 17\n' } } }
+  expect(k3sRestoreProgress('now', Object.keys(hostvars), hostvars)).toEqual({})
+})
+
 it('a stale Node is not certain while an unread host may own it', () => {
   const listed = {
     nodes: ['one', 'a1', 'old'].map((name) => ({ kind: 'Node' as const, metadata: { name } })),

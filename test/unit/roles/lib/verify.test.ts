@@ -46,7 +46,20 @@ interface Created {
   }
 }
 /** Runs one stage of the module against the given cluster objects. */
-function verify(stage: string, objects: readonly object[], more: object = {}) {
+function verify(
+  stage: string,
+  objects: readonly { kind?: string }[],
+  more: object = {},
+  answers: string[] = [],
+) {
+  const ofKind = (kind: string) => objects.filter((each) => each.kind === kind)
+  // Each answer is written as CHECK NODE EXIT_CODE TEXT.
+  const answered = answers
+    .map((line) => line.split(' '))
+    .map(([check, node, code, ...words]) => {
+      const text = words.join(' ').trim()
+      return { check, node, ok: code === '0' && text !== '', text }
+    })
   const args = kubeVerifyModule.args.parse({
     stage,
     namespace: 'verify',
@@ -54,7 +67,7 @@ function verify(stage: string, objects: readonly object[], more: object = {}) {
     checks: ['pods', 'services', 'names', 'node-ports'],
     ports: k3sPorts({ k3s_network: { api_server: true, etcd: true, agent: true } }),
     nodes,
-    objects,
+    found: { pods: ofKind('Pod'), services: ofKind('Service'), answers: answered },
     ...more,
   })
   return (kubeVerifyModule.run(args, {} as never) as { fields: { objects: Created[]; problems: string[] } })
@@ -164,11 +177,15 @@ describe('the per-node checks', () => {
   }) => {
     const [s1, a1] = [working('s1'), working('a1')]
     const objects = [service, ...servers, ...s1.pods, ...a1.pods, ...pods]
-    return verify('result', objects, {
-      checks,
-      runtimes,
-      answers: [...s1.answers, ...a1.answers, ...answers],
-    })
+    return verify(
+      'result',
+      objects,
+      {
+        checks,
+        runtimes,
+      },
+      [...s1.answers, ...a1.answers, ...answers],
+    )
   }
 
   it('pass, with a warning for a node whose runtime was not queried', () => {

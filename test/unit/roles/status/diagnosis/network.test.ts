@@ -63,7 +63,7 @@ describe('the network', () => {
 
 describe('addresses', () => {
   const pod = (name: string, podIP: string, spec = {}, phase = 'Running') => ({
-    ...{ kind: 'Pod', metadata: { name, namespace: 'shop' } },
+    ...{ kind: 'Pod' as const, metadata: { name, namespace: 'shop' } },
     ...{ spec: { nodeName: 'a1', ...spec }, status: { phase, podIP } },
   })
 
