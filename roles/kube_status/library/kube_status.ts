@@ -81,7 +81,7 @@ export const kubeStatusModule = defineControl({
       .describe('Problems that earlier tasks have found, by code.'),
     warnings: z.record(z.string(), z.array(text)).default({}).describe('Warnings of earlier tasks, by code.'),
     backup_age: int.nullable().default(null).describe('Age of the newest scheduled backup, in seconds.'),
-    items: typed<readonly ClusterItem[]>('The result of `kube_workloads`.').nullable().default(null),
+    items: typed<readonly ClusterItem[] | null>('The nodes and pods, from `kube_workloads`.').optional(),
     asked: bool.default(true).describe('Whether the run includes a server.'),
     node_subnets: bool
       .default(false)
@@ -147,7 +147,7 @@ export const kubeStatusModule = defineControl({
     problems,
     warnings,
     backup_age: backupAge,
-    items,
+    items = null,
     asked,
     node_subnets: usesSubnets,
     min_days: minDays,

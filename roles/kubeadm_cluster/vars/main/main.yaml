@@ -82,3 +82,14 @@ kubeadm_datastore_dir: <%= kubeadm_etcd_dir %>
 kubeadm_installation: { bin: <%= kubeadm_paths.bin %>, kubectl: <%= kubeadm_kubectl %>, etcd_dir: <%= kubeadm_etcd_dir %>, timeout: <%= kubeadm_timeout %> }
 
 kubeadm_airgap_root: <%= kubeControllerPath(vars.airgap_dir ?? '.', vars.inventory_dir ?? '.') %>
+
+# --server selects the local API server, because admin.conf points to api_endpoint.
+# PATH lists several directories, because a task may be delegated to a server with a different installation method.
+kubeadm_kubectl_argv:
+  - env
+  - PATH=<%= unique([kubeadm_paths.bin, '/usr/local/bin', '/usr/bin']).join(':') %>
+  - kubectl
+  - --kubeconfig=/etc/kubernetes/admin.conf
+  - --server=https://127.0.0.1:<%= kubeadm_port_in_use %>
+  - --tls-server-name=kubernetes
+  - --cache-dir=/run/tsplay-kubeadm/cache

@@ -12,17 +12,7 @@ kubeadm_default_endpoint: <%= kube_addresses[kubeadm_servers[0]].split(',')[0] %
 kubeadm_default_port: <%= kubeadm_listen_port %>
 kubeadm_default_name: kubernetes
 
-# --server selects the local API server, because admin.conf points to api_endpoint.
-# PATH lists several directories, because a task may be delegated to a server with a different installation method.
 kubeadm_kubectl: <%= kubeadm_kubectl_argv.join(' ') %>
-kubeadm_kubectl_argv:
-  - env
-  - PATH=<%= unique([kubeadm_paths.bin, '/usr/local/bin', '/usr/bin']).join(':') %>
-  - kubectl
-  - --kubeconfig=/etc/kubernetes/admin.conf
-  - --server=https://127.0.0.1:<%= kubeadm_port_in_use %>
-  - --tls-server-name=kubernetes
-  - --cache-dir=/run/tsplay-kubeadm/cache
 kubeadm_kubectl_host: "<%= kube_answering.includes(inventory_hostname) ? inventory_hostname : kubeadm_api_host %>"
 kubeadm_unit: kubelet
 kubeadm_units: [kubelet]

@@ -24,7 +24,7 @@ export function server({ down = [] as string[], removes = true } = {}) {
       return members
         .map(({ name, address }) => `${url(address, 2379)} {"health":"${!down.includes(name)}"}`)
         .join('\n')
-    requests.push(vars.body ?? vars.words?.replace(/^delete nodes (\S+).*/, 'delete $1') ?? '')
+    requests.push(vars.body ?? vars.words?.replace(/^'delete' 'nodes' '(\w+)'.*/, 'delete $1') ?? '')
     if (vars.body === undefined) return 'node "a" deleted'
     if (removes) members = members.filter(({ id }) => !vars.body!.includes(id))
     return '{"error":"etcdserver: request timed out"}'

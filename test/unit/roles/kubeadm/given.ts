@@ -96,7 +96,7 @@ export const nodeObject = (name: string, address = addressOf(name), ready = 'Tru
   metadata: { name, labels: name.startsWith('s') ? { 'node-role.kubernetes.io/control-plane': '' } : {} },
   status: {
     conditions: [{ type: 'Ready', status: ready }],
-    addresses: [{ address }, { address: name }],
+    addresses: [{ address }],
     nodeInfo: { kubeletVersion: 'v1.33.4' },
   },
 })

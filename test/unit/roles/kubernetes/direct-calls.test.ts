@@ -27,6 +27,10 @@ const scripts = {
   'roles/kubeadm_node/files/configure.sh': 'it is a step of kubeadm',
   'roles/kubeadm_node/files/probes.sh': 'it is a step of kubeadm',
   'roles/kubeadm_node/files/upgrade.sh': 'it is a step of kubeadm',
+  'roles/kubeadm_node/files/init.sh': 'it is a step of kubeadm',
+  'roles/kubeadm_node/files/restart-kubelet.sh': 'it is a step of kubeadm',
+  'roles/kubeadm_cluster/files/adopt.sh': 'it is a step of kubeadm',
+  'roles/kubeadm_backup/files/save.sh': 'it is a step of kubeadm',
 }
 
 /** Returns the arguments of all tasks that run a command or a script. */
@@ -59,7 +63,7 @@ it('no variable builds a kubectl command', () => {
 
 const verbs = 'get|create|apply|patch|delete|label|annotate|cordon|uncordon|drain|wait|exec|logs|scale'
 const inScript = new RegExp(
-  String.raw`^[^#\n]*(\b(kubectl|kube)|"\$@")( -\S+( [^-\s]\S*)?)* (${verbs})\b|\$kubectl\b`,
+  String.raw`^[^#\n]*(\b(kubectl|kube)|"\$@")( "?-\S+( [^-\s]\S*)?)* (${verbs})\b|\$kubectl\b`,
   'm',
 )
 const inModule = /\$\{(kubectl|retry)Function\}|\$kubectl\b|\bkubectl "\$@"|^kube\(\)/m

@@ -25,7 +25,7 @@ const entries = yamlFiles.flatMap(({ path, text }) =>
 
 it('every time limit and retry count scales with cluster_timeout_factor', () => {
   // A value may refer to another timeout variable, because that variable's definition is checked too.
-  const scaledByFactor = /cluster_timeout_factor|_timeout\b(?! \?\? \d+ %>)|kube_verify_retries/
+  const scaledByFactor = /cluster_timeout_factor|_timeout\b(?! \?\? \d+ %>)/
   const limits = entries.filter(({ key }) => /timeout$|retries$/.test(key))
   const fixed = limits.filter(
     ({ value }) => value !== null && value !== 0 && !scaledByFactor.test(String(value)),
@@ -38,7 +38,7 @@ it('no task or play relies on the default time limit of its module', () => {
   // `service` and `systemd` are exempt: systemd times out long before the default timeout of these modules.
   const modules = {
     timeout:
-      /^(k8s_(node|manifest|wait)|(k3s|kubeadm)_cluster_(info|settings)|kube_(held_pods|silent_nodes|former_servers)|k3s_(start|docker_cluster|docker_remove)|kube_verify|kubeadm_(leave|quorum)|wait_for|uri|get_url)$/,
+      /^(k8s_(node|manifest|wait)|(k3s|kubeadm)_cluster_(info|settings)|kube_(list|record|patch|delete|cordon|workloads|held_pods|silent_nodes|former_servers)|k3s_(start|leave|docker_cluster|docker_remove)|kube_verify|kubeadm_(leave|quorum)|wait_for|uri|get_url)$/,
     lock_timeout: /^(package|apt|dnf)$/,
     gather_timeout: /^(setup|kube_installation)$/,
     reboot_timeout: /^reboot$/,
@@ -85,7 +85,6 @@ it('every wait has a variable', () => {
       // These repeat a failed request a few times.
       'roles/k3s_service/tasks/binary/download.yaml',
       'roles/k3s_agent/tasks/join-token.yaml',
-      'roles/kube_verify/tasks/stage.yaml',
       'roles/firewall/tasks/web-ports.yaml',
       'roles/kube_addons/tasks/traefik/hand-over.yaml',
     ].sort(),
