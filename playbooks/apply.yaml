@@ -12,6 +12,7 @@
     prune_nodes: { type: bool, flag: prune, abbreviates: true, description: also remove the nodes that you removed from the inventory }
     kubeconfig: { from: parts/options.yaml }
     cluster_force_drain: { from: parts/options.yaml }
+    cluster_workload_timeout: { from: parts/options.yaml }
     force: { type: bool, flag: force-changes, description: 'continue after a slow drain or with a weakened etcd; with kubeadm, also drop edits of the static pods' }
     discard_settings: { from: parts/options.yaml }
     discard_snapshots: { from: parts/options.yaml }

@@ -12,6 +12,7 @@
     discard_volumes: { from: parts/options.yaml, description: let a reinstalled host replace a node that had volumes }
     discard_data: { type: bool, description: accept the loss of your objects with a disabled component of k3s }
     cluster_force_drain: { from: parts/options.yaml }
+    cluster_workload_timeout: { from: parts/options.yaml }
     cluster_skip_unreachable: { from: parts/options.yaml }
   plan: ask
   possible_values:

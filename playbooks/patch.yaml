@@ -14,6 +14,7 @@
     with_etcd: { type: bool, description: 'also update the separate etcd hosts, one at a time' }
     batch: { from: parts/options.yaml, description: 'how many agents are updated at once, such as 3 or 25% (cluster_agents_at_once)' }
     cluster_force_drain: { from: parts/options.yaml }
+    cluster_workload_timeout: { from: parts/options.yaml }
     cluster_skip_unreachable: { from: parts/options.yaml }
   plan: ask
   possible_values:

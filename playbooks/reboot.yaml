@@ -11,6 +11,7 @@
     cluster_named_nodes: { from: parts/options.yaml, description: 'the nodes to reboot, or their hosts (all)' }
     drain: { type: bool, description: drain each node first }
     cluster_force_drain: { from: parts/options.yaml, description: 'drain, and continue if that fails or takes too long' }
+    cluster_workload_timeout: { from: parts/options.yaml }
     with_etcd: { type: bool, description: 'also reboot the separate etcd hosts, one at a time' }
     batch: { from: parts/options.yaml, description: 'how many agents reboot at once, such as 3 or 25% (cluster_agents_at_once)' }
     min_uptime: { type: int, value: SECONDS, description: skip hosts that have been up for a shorter time }

@@ -9,6 +9,7 @@
   options:
     node: { type: str, value: NODE, argument: true, several: true, prompted: true, description: the name of a node or of its host; node/NAME or host/NAME if a name is ambiguous }
     cluster_force_drain: { from: parts/options.yaml }
+    cluster_workload_timeout: { from: parts/options.yaml }
     force: { type: bool, flag: force-removal, description: 'continue if the drain fails, if an etcd member leaves while another is down, or if the host of a working node is unreachable' }
     discard_volumes: { from: parts/options.yaml, description: accept the loss of the volumes on the nodes }
     cluster_skip_unreachable: { from: parts/options.yaml }

@@ -12,6 +12,7 @@
     old: { type: list, value: HOSTS, description: the hosts or groups to replace; they may be down }
     replicas: { type: int, description: the size of a pool that has none in cluster_pool_sizes }
     cluster_force_drain: { from: parts/options.yaml }
+    cluster_workload_timeout: { from: parts/options.yaml }
     force: { type: bool, flag: force-removal, description: 'also continue if the host of a working node is unreachable' }
     discard_volumes: { from: parts/options.yaml }
     cluster_skip_unreachable: { from: parts/options.yaml }

@@ -13,6 +13,7 @@
     replicas: { type: int, description: the number of nodes of the pool; the last hosts without volumes leave first }
     prune: { type: bool, abbreviates: true, description: also remove nodes that are not in the inventory }
     cluster_force_drain: { from: parts/options.yaml }
+    cluster_workload_timeout: { from: parts/options.yaml }
     force: { type: bool, flag: force-removal, description: 'also continue if the host of a working node is unreachable, or with a weakened etcd' }
     discard_settings: { from: parts/options.yaml }
     discard_snapshots: { from: parts/options.yaml }

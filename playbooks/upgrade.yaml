@@ -15,6 +15,7 @@
     kubeadm_version: { from: parts/options.yaml }
     discard_settings: { from: parts/options.yaml }
     cluster_force_drain: { from: parts/options.yaml }
+    cluster_workload_timeout: { from: parts/options.yaml }
     cluster_skip_unreachable: { from: parts/options.yaml }
   plan: ask
   possible_values:

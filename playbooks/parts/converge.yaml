@@ -94,6 +94,11 @@
   import_playbook: shared/workloads.yaml
   when: "['departed', 'named'].includes(kube_operation.removes)"
 
+# A node that joins again may take back the pods that have no other.
+- name: Fail for the workloads that a drain has left unavailable
+  import_playbook: shared/applications.yaml
+  when: "!(kube_operation.reset === 'wipe' && toBool(vars.cluster_reset_rejoin ?? false)) && (kube_operation.changes !== 'none' || kube_operation.removes !== 'none')"
+
 - name: Fail for the charts that are not installed
   import_playbook: shared/failures.yaml
   when: kube_operation.changes === 'all'

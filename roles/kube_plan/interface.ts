@@ -52,6 +52,8 @@ export interface Results {
   kube_plan: (Plan & { time: number }) | null
   /** The objects and warnings that the plan shows beside its steps. */
   kube_plan_extras: readonly Extras[]
+  /** The workloads that were available before the first drain or reboot. Null once they are checked. */
+  kube_available: readonly string[] | null
   /** The turn of this host in a play without a phase. */
   kube_own_turn: Turn
   /** The joins that are planned together with a removal. */

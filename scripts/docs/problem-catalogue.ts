@@ -43,6 +43,10 @@ export const consentCodes: Catalogue = {
   ],
   'unsafe-reset': ['A reset would harm a cluster that remains.', 'Use `remove-node`, or add `--force`.'],
   'unstoppable-node': ['A leaving node is Ready but unreachable.', 'Restore SSH, or add `--force`.'],
+  'workloads-down': [
+    'A workload is not back after a drain or a reboot.',
+    'Correct the cause, or raise `--workload-timeout`.',
+  ],
   'volume-loss': ['Volumes would be lost.', 'Move them, or add `--discard-volumes`.'],
 }
 

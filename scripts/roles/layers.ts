@@ -75,8 +75,8 @@ const includesOf = oncePerFile((file): (Use & { readonly tasks: string })[] =>
 
 /** The directories of roles/lib, lowest first. Each imports only earlier ones. */
 const subjects = [
-  ...['kubernetes', 'cluster', 'address', 'ownership', 'volumes', 'backup', 'inventory', 'state'],
-  ...['node', 'plan', 'host', 'pki', 'access', 'membership', 'objects', 'status', 'k3s', 'kubeadm'],
+  ...['kubernetes', 'cluster', 'address', 'ownership', 'volumes', 'applications', 'backup', 'inventory'],
+  ...['state', 'node', 'plan', 'host', 'pki', 'access', 'membership', 'objects', 'status', 'k3s', 'kubeadm'],
 ]
 
 export function layerProblems(sources: Sources): Problem[] {

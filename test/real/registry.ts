@@ -87,6 +87,10 @@ export const registry = {
     'three servers: killed and interrupted runs of scale, rejoin, token, certificates, secrets-encryption and restore',
     'a creation and an upgrade, except with the stand-in',
   ),
+  'k3s-applications': k3s(
+    'a request each second through Traefik during reboot, patch, upgrade, rejoin, replace and scale; the site at `api_vip`; a killed drain; workloads that crash',
+    'the pods of operators, and batches of several agents, except in unit tests',
+  ),
   'k3s-random': k3s('seeded operations and faults on three servers, compared with a model'),
   'k3s-backups': k3s(
     'a SQLite database of 300 MB under constant writes, with `sqlite3` and with Python; scheduled and copied backups; a full disk; the schedule after a move to etcd',
@@ -123,7 +127,7 @@ export const registry = {
   ),
 
   'kubeadm-daily': kubeadm(
-    '**in CI:** check mode, create, verify, packets through ufw, users, wrong backups, the default backup, an ignored NetworkPolicy, an agent that downloads from an HTTPS server and a registry, scale with a PodDisruptionBudget, a plan while the API server restarts, reset',
+    '**in CI:** check mode, create, verify, packets through ufw, users, wrong backups, the default backup, an ignored NetworkPolicy, an agent that downloads from an HTTPS server and a registry, requests during a reboot, scale with a PodDisruptionBudget, a plan while the API server restarts, reset',
     'dl.k8s.io and registry.k8s.io themselves',
   ),
   'kubeadm-single': kubeadm(
@@ -189,6 +193,10 @@ export const registry = {
   ),
   'kubeadm-interruptions': kubeadm(
     'killed and interrupted runs of scale, rejoin, certificates and restore',
+    'several servers',
+  ),
+  'kubeadm-applications': kubeadm(
+    'a request each second during a reboot; a StatefulSet; workloads that crash',
     'several servers',
   ),
   'kubeadm-random': kubeadm('seeded operations and faults, compared with a model', 'three servers'),

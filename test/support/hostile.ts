@@ -7,6 +7,33 @@ const key = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ2iYxyZ7mVv8vN1y3rXk5pP0h1fY0b
 
 const deadBucket = { endpoint: '127.0.0.1:1', bucket: 'b', 'access-key': 'k', 'secret-key': 's' }
 
+/** The modules of the roles that ask the API in their probe. */
+export const apiReaders = [
+  ...[
+    'kube_held_pods',
+    'kube_kubelet_driver',
+    'k3s_stalled_cache',
+    'kube_dns',
+    'kube_workloads',
+    'kube_cordon',
+    'kube_list',
+  ],
+  ...[
+    'kube_record',
+    'kube_person_objects',
+    'kube_api_metrics',
+    'kubeadm_addon_objects',
+    'kubeadm_status_info',
+    'kubeadm_dns',
+  ],
+]
+
+/** Those that call it only when they apply. */
+export const apiWriters = [
+  ...['k3s_leave', 'kube_delete', 'kube_patch', 'kube_person_signing', 'kube_await_workloads', 'kube_vacate'],
+  ...['kube_network_pods', 'kube_verify_pods'],
+]
+
 /** Valid arguments for modules that need more than a name. `$DIR` is the case's directory. It has a file f and a directory d. */
 const validArgsByModule: Readonly<Record<string, readonly object[]>> = {
   apt_repository: [{ repo: 'deb http://127.0.0.1:1/ x main', filename: 'x' }],
@@ -99,6 +126,29 @@ const validArgsByModule: Readonly<Record<string, readonly object[]>> = {
   kube_space: [{ datastore: '$DIR/d', needs: [{ path: '$DIR/d' }] }],
   kube_manifest_file: [{ path: '$DIR/f' }],
   kube_held_pods: [{}],
+  kube_kubelet_driver: [{ node: 'a' }],
+  k3s_leave: [{ nodes: [{ name: 'a', member: null }] }],
+  k3s_stalled_cache: [{ unit: 'x' }],
+  kube_dns: [{ stage: 'found', nodes_per_replica: 1, wait: 0 }],
+  kube_workloads: [{}],
+  kube_cordon: [{ nodes: ['a'], reason: 'reboot' }],
+  kube_delete: [
+    { resource: 'pods', names: ['a'] },
+    { resource: 'pods', label_selector: 'a' },
+  ],
+  kube_list: [{ resource: 'pods', required: false }],
+  kube_patch: [{ resource: 'pods', names: ['a'], patch: {} }],
+  kube_record: [{ name: 'x', required: false }],
+  kube_person_objects: [{ request: { id: 'x', role: null, namespace: null } }],
+  kube_person_signing: [{ request: { user: 'x' }, key: 'x' }],
+  kube_await_workloads: [{ expected: [{ name: 'x', ready: 1 }], cause: 'x' }],
+  kube_vacate: [{ nodes: [{ name: 'a', drain: null }] }],
+  kube_api_metrics: [{}],
+  kube_network_pods: [{ state: 'absent', nodes: [{ name: 'a', host: null, address: 'x' }] }],
+  kube_verify_pods: [{ stage: 'servers', namespace: 'x', objects: [] }],
+  kubeadm_addon_objects: [{ wait: 0 }],
+  kubeadm_status_info: [{}],
+  kubeadm_dns: [{ wait: 0 }],
   kube_lost_nodes: [{ timeout: 0.01 }],
   k3s_token_info: [{}],
   k3s_join_token: [{ node: 'a', kubectl: '/bin/false' }],
@@ -256,7 +306,7 @@ export const executedArguments: Readonly<Record<string, string>> = {
   'kube_former_servers.kubectl': 'the same',
   'kube_lost_nodes.kubectl': 'the same',
   'k3s_join_token.kubectl': 'the same',
-  'kube_held_pods.kubectl': 'the same',
+  ...Object.fromEntries([...apiReaders, ...apiWriters].map((name) => [`${name}.kubectl`, 'the same'])),
   'kube_volumes.kubectl': 'the same',
   'kubeadm_cluster_info.kubectl': 'the same',
   'kubeadm_cluster_settings.kubectl': 'the same',

@@ -28,3 +28,5 @@
   tasks:
     - import_role: { name: kube_reboot, tasks_from: finish }
       when: kube_no_host_failed
+
+- import_playbook: applications.yaml

@@ -25,6 +25,7 @@ cluster_pool_sizes: {}
 cluster_agents_at_once: 25%
 cluster_upgrade_drain: auto
 cluster_drain: {}
+cluster_workload_timeout: <%= 300 * cluster_timeout_factor %>
 cluster_before_node: null
 cluster_after_node: null
 cluster_rollback: true

@@ -1,5 +1,6 @@
 import { defineModule, z } from 'tsplay'
 import { text } from 'tsplay/kit'
+import { restoreSizes } from 'tsplay/roles/lib/applications/packaged.js'
 import { cordonLabel } from 'tsplay/roles/lib/cluster/marks.js'
 import { patch } from 'tsplay/roles/lib/kubernetes/api/change.js'
 import { list } from 'tsplay/roles/lib/kubernetes/api/list.js'
@@ -18,7 +19,7 @@ export const kubeCordon = defineModule({
     summary: 'Cordon nodes with the label of tsplay, or undo that',
     description:
       'Runs on a server. The label lets a later run uncordon a node, so one patch sets both. A node that someone else has cordoned ' +
-      'does not get it. Returns `found`: the nodes that exist.',
+      'does not get it. An uncordon also gives CoreDNS and Traefik their former size after a killed drain. Returns `found`: the nodes that exist.',
     examples: ['- kube_cordon: { nodes: [agent-1], reason: reboot, kubectl: <%= kube_kubectl %> }'],
   },
   args,
@@ -41,6 +42,7 @@ export const kubeCordon = defineModule({
     return names.length === 0 ? undefined : { summary, data: names }
   },
   async apply(host, given, { data: names }) {
+    if (given.reason === null) await restoreSizes(clientFor(host, given))
     const changes = {
       metadata: { labels: { [cordonLabel]: given.reason } },
       spec: { unschedulable: given.reason === null ? null : true },

@@ -26,6 +26,7 @@ argument_specs:
       cluster_pool_sizes: { type: dict, default: {}, description: 'The number of nodes for groups of agents, by group. The other hosts of such a group are spare, and no playbook joins them.' }
       cluster_agents_at_once: { type: raw, default: 25%, context: { types: [int, str] }, description: 'Maximum number of running agents to restart at the same time: a number or a percentage.' }
       cluster_upgrade_drain: { type: str, default: auto, choices: [auto, always, never], description: 'Whether a node is drained before it is upgraded. auto: when the minor version changes.' }
+      cluster_workload_timeout: { type: int, default: 300, description: 'How long a drain or a reboot waits for replacement pods, in seconds. 0 skips these waits.' }
       cluster_drain: { type: dict, default: {}, description: 'Options of every drain: timeout (300 s), pod_selector, force, grace_period, disable_eviction and others of the module k8s_node.' }
       cluster_before_node: { type: path, description: 'Task file to run on a node before it is restarted, upgraded, rebooted or removed. Relative paths start in the directory of the inventory.' }
       cluster_after_node: { type: path, description: 'Task file to run on a node once it is Ready again, or has left the cluster.' }

@@ -42,7 +42,7 @@ export const kubeRemovalDrains = pure(
         },
         input.cluster_drain_timeout,
       )
-      return [{ name, host, cordoned, drain }]
+      return [{ name, host, cordoned, isStopped, drain }]
     }),
 )
 

@@ -1,5 +1,8 @@
 - import_tasks: cordon.yaml
 
+- import_tasks: vacate.yaml
+  vars: { kube_turn_drains: true }
+
 - name: Drain the node
   vars: { tsplay_topic: step }
   k8s_node: { name: <%= kube_node_name %>, kubectl: <%= kube_kubectl %>, drain: <%= kube_drain_options %>, timeout: <%= 60 * cluster_timeout_factor %> }

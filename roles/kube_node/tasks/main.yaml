@@ -11,6 +11,10 @@
   run_once: true
   when: kube_api_host === null && !ansible_check_mode
 
+- include_tasks: uncordon.yaml
+  vars: { kube_other_api_host: <%= kube_api_host %> }
+  when: "!ansible_check_mode && kube_mark_changes.schedulable"
+
 - name: Set the labels and taints of the node
   vars: { tsplay_topic: marks }
   k8s_node:

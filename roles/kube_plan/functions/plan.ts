@@ -144,6 +144,7 @@ export const kubePlanSummary = pure(
     const outline = outlineOf(data, {
       turns,
       risks,
+      estimates: plans.flatMap(({ estimates = [] }) => estimates),
       isRunning: !isCheck,
       marked: marks.flatMap(({ settings, nodes }) => (settings.length > 0 ? nodes : [])),
       converges: plans.some(({ converges }) => converges),

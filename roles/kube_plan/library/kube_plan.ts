@@ -24,6 +24,7 @@ export const kubePlan = defineControl({
     volumes: typed<State['volumes']>('The volumes of the cluster.').optional(),
     silenced: typed<State['silenced']>('The nodes that have stopped reporting.').optional(),
     pods: typed<State['pods']>('The pods that hold up a drain.').optional(),
+    workloads: typed<State['workloads']>('Where the workloads run.').optional(),
     metrics: typed<State['metrics']>('The metrics of the API servers.').optional(),
     discard_volumes: bool.default(false).describe('Accept the loss of volumes.'),
     force_drain: bool.default(false).describe('Continue after a failed drain.'),
@@ -46,6 +47,7 @@ export const kubePlan = defineControl({
     volumes,
     silenced,
     pods,
+    workloads,
     metrics,
     discard_volumes: discardVolumes,
     force_drain: forceDrain,
@@ -57,7 +59,7 @@ export const kubePlan = defineControl({
       absent,
       volumes,
       silenced,
-      ...(stage === 'check' ? { pods: [], metrics: [] } : { pods, metrics }),
+      ...(stage === 'check' ? { pods: [], metrics: [] } : { pods, workloads, metrics }),
     }
     const plan = planOf(spec, known, {
       ...request,

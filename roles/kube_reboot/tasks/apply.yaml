@@ -13,6 +13,9 @@
         reboot_timeout: <%= cluster_reboot_timeout %>
         test_command: "<%= kube_reboots_member ? omit : facts.init === 'openrc' ? 'rc-service ' + kube_unit + ' status' : 'systemctl is-active --quiet ' + kube_unit %>"
 
+    - name: Note that the containers have ended
+      set_fact: { kube_has_rebooted: true }
+
     - name: Record that the host was rebooted
       shell: umask 077; mkdir -p "${file%/*}" && cat /proc/sys/kernel/random/boot_id >"$file"
       environment: { file: <%= kube_reboot_file %> }

@@ -27,6 +27,7 @@ export const kubePlansInRounds = pure((removals: Plan, joins: Plan, { rounds }: 
           .map((batch) => ({ ...batch, turns: batch.turns.filter(({ host }) => hosts.includes(host)) }))
           .filter(({ turns }) => turns.length > 0),
         risks: round === 0 ? plan.risks : [],
+        estimates: round === 0 ? plan.estimates : [],
       })),
     )
     .map((plan, at) => ({ ...plan, time: joins.time + 1 + at })),

@@ -24,6 +24,21 @@
       run_once: true
       when: kube_removal_cordons.own.length > 0
 
+    - name: Move the pods that need a replacement first
+      kube_vacate:
+        nodes: <%= kube_removal_drains.filter(node => !node.isStopped) %>
+        batch: <%= kube_removal.leave.map(node => node.name) %>
+        removal: true
+        force: <%= kube_passes_drain %>
+        distribution: <%= kube_distribution %>
+        wait: <%= cluster_workload_timeout %>
+        kubectl: <%= kube_kubectl %>
+        timeout: <%= 60 * cluster_timeout_factor %>
+      delegate_to: <%= kube_removal.api_host %>
+      run_once: true
+      when: "!ansible_check_mode && cluster_workload_timeout > 0 && kube_removal_drains.length > 0"
+      register: kube_removal_vacated
+
     # Runs `kubectl drain` on a server: see roles/lib/kubernetes/node-plan.ts.
     - name: Drain the nodes
       k8s_node: { name: <%= item.name %>, drain: <%= item.drain %>, uncordon_if_killed: <%= kube_removal_cordons.own %>, kubectl: <%= kube_kubectl %>, timeout: <%= 60 * cluster_timeout_factor %> }
@@ -42,6 +57,19 @@
       run_once: true
       failed_when: false
       register: kube_undrained_readiness
+
+    # The nodes still exist, so they can take the pods back.
+    - name: Wait for the workloads of the nodes
+      kube_await_workloads:
+        expected: <%= kube_removal_vacated.expected %>
+        cause: no node was removed, because the workloads are not back
+        removal: true
+        wait: <%= cluster_workload_timeout %>
+        kubectl: <%= kube_kubectl %>
+        timeout: <%= 60 * cluster_timeout_factor %>
+      delegate_to: <%= kube_removal.api_host %>
+      run_once: true
+      when: kube_removal_vacated.expected !== undefined && !kube_passes_drain
 
     # Check the successors again, because a drain can take minutes.
     - include_tasks: await-successors.yaml

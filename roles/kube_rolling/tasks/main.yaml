@@ -72,3 +72,9 @@
   include_role: { name: kube_node, tasks_from: after }
   vars: { cluster_node_action: <%= kube_turn.hook %> }
   when: cluster_after_node !== null && kube_turn.hook !== null
+
+# The hook comes first, because it may provide what the pods need.
+- name: Wait for the workloads
+  include_role: { name: kube_node, tasks_from: await-workloads }
+  vars: { kube_other_api_host: <%= kube_turn.api_host %> }
+  when: vars.kube_vacated?.expected !== undefined

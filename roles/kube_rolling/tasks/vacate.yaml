@@ -11,6 +11,10 @@
     - include_role: { name: kube_node, tasks_from: cordon }
       when: kube_turn.cordon !== null && !kube_turn.drain
 
+    - include_role: { name: kube_node, tasks_from: vacate }
+      vars: { kube_turn_drains: false }
+      when: kube_turn.cordon !== null && !kube_turn.drain
+
     - include_role: { name: kube_node, tasks_from: drain }
       when: kube_turn.drain
 

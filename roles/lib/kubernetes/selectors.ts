@@ -1,5 +1,4 @@
 import { ModuleFailure } from 'tsplay'
-import type { KubeObject } from './manifest.js'
 
 interface Requirement {
   readonly key: string
@@ -31,7 +30,10 @@ export function selects(selector: Selector | undefined, labels: Labels): boolean
 }
 
 /** Whether an object matches all selectors, given in the syntax of `kubectl --selector`. */
-export function hasLabels({ metadata }: KubeObject, selectors: readonly string[]): boolean {
+export function hasLabels(
+  { metadata }: { readonly metadata: { readonly name?: unknown; readonly labels?: unknown } },
+  selectors: readonly string[],
+): boolean {
   const parts = selectors.join(',').match(/(?:\([^)]*\)|[^,])+/g) ?? []
   return selects({ matchExpressions: parts.map(readRequirement) }, (metadata.labels ?? {}) as Labels)
 }

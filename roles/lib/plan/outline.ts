@@ -7,7 +7,7 @@ import type { Recorded, Summary } from './summary.js'
 import { nodeList, nodeSettingText, seriesOf, seriesText } from './text.js'
 import type { Turn } from './turns.js'
 
-export interface OutlineSource extends Pick<Plan, 'risks' | 'answers' | 'converges' | 'names'> {
+export interface OutlineSource extends Pick<Plan, 'risks' | 'estimates' | 'answers' | 'converges' | 'names'> {
   readonly distribution: string
   readonly servers?: readonly string[] | undefined
   readonly turns: readonly Turn[]
@@ -86,6 +86,7 @@ export function outlineOf(plan: Summary, source: OutlineSource): OutlineInput {
       ...(wiped.length > 0 ? [`all Kubernetes data on ${nodeList(wiped, true)} is deleted`] : []),
       ...objectLosses(objects),
     ],
+    estimates: [...new Set(source.estimates)],
     skipped: [...(plan.skipped ?? [])],
     covers: coversOf(plan, source.marked, upgraded),
   }

@@ -14,6 +14,7 @@ import { describeVolume } from '../volumes/loss.js'
 import { limitProblems } from './batches.js'
 import { clusterOf } from './cluster.js'
 import { addressProblems } from './rules/addresses.js'
+import { applicationOutages } from './rules/applications.js'
 import { approvalProblems } from './rules/approval.js'
 import { drainWarnings } from './rules/drains.js'
 import { awaitedNodes, joinProblems, rejoinLosses } from './rules/joins.js'
@@ -28,7 +29,7 @@ import { releaseProblems } from './rules/skew.js'
 import { agentOutages, type Skipped, skippedOf, skippedProblems, skippedWarnings } from './rules/skipped.js'
 import { tokenProblems } from './rules/token.js'
 import { needsVolumes, unlocatedRisks, volumeLosses } from './rules/volumes.js'
-import { type Batch, schedule } from './turns.js'
+import { type Batch, movesPods, schedule } from './turns.js'
 
 export interface Plan {
   /** In the order of their execution. */
@@ -42,6 +43,8 @@ export interface Plan {
   readonly warnings: readonly string[]
   /** Losses and outages. Some are warnings too. */
   readonly risks: readonly string[]
+  /** The outages of applications. They depend on where the pods are now. */
+  readonly estimates: readonly string[]
   readonly skips: readonly Skipped[]
   readonly distribution: Spec['distribution']
   readonly servers: readonly string[]
@@ -61,7 +64,8 @@ export interface Plan {
 export function planOf(spec: Spec, state: State, request: Request): Plan {
   const cluster = clusterOf(spec, state)
   const batches = schedule(cluster, request)
-  const drained = batches.flatMap(({ turns }) => turns).filter(({ drain }) => drain)
+  const turns = batches.flatMap((batch) => batch.turns)
+  const drained = turns.filter(({ drain }) => drain)
   const volumes = volumeLosses(cluster, request)
   const unlocated = withDefaultCode('volume-loss', unlocatedRisks(cluster, request))
   const reset = resetProblems(cluster, request)
@@ -125,7 +129,7 @@ export function planOf(spec: Spec, state: State, request: Request): Plan {
   const awaited = awaitedNodes(cluster, request)
   const unread = [
     ...(state.volumes === undefined && needsVolumes(cluster, request) ? (['volumes'] as const) : []),
-    ...(state.pods === undefined && drained.length > 0 ? (['pods'] as const) : []),
+    ...(state.pods === undefined && turns.some(movesPods) ? (['pods'] as const) : []),
     ...(state.metrics === undefined && nextMinor(cluster, request) ? (['metrics'] as const) : []),
   ]
   // The wait takes up to a minute, so every refusal that does not depend on it comes first.
@@ -145,6 +149,7 @@ export function planOf(spec: Spec, state: State, request: Request): Plan {
       ...rejoins,
       ...unlocated.map(problemText),
     ],
+    estimates: applicationOutages(cluster, batches),
     skips: skippedOf(cluster, request),
     distribution: spec.distribution,
     servers: spec.nodes.filter(({ server }) => server).map(({ host }) => host),

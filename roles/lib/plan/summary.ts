@@ -90,7 +90,8 @@ function entryOf({ host, node, action, change }: Turn): Omit<Recorded, 'time' | 
 
 /** Lists the turns of the batches as entries. The drains of a batch come first. */
 export const entriesOf = (batches: readonly Batch[], time: number): Recorded[] =>
-  batches.flatMap(({ turns, phase }, at) => {
+  batches.flatMap(({ phase, shown, turns: own }, at) => {
+    const turns = shown ?? own
     const drains = turns
       .filter(({ drain }) => drain)
       .map((turn) => ({ action: 'drain' as const, nodes: entryOf(turn).nodes, note: null, settings: [] }))

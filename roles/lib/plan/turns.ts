@@ -39,6 +39,34 @@ export interface Turn {
 export interface Batch {
   readonly phase: PhaseName
   readonly turns: readonly Turn[]
+  /** The turns that the plan shows instead. It shows a batch whole that was split for the pods on its nodes, because pods move. */
+  readonly shown?: readonly Turn[]
+}
+
+/** Whether the pods of the node end: by a drain, or by a reboot. */
+export const movesPods = ({ drain, cordon }: Turn): boolean => drain || cordon === 'reboot'
+
+/** Splits a batch so that no part has two nodes of a StatefulSet. The drains of a removal move its pods one at a time. */
+function splitForWorkloads({ state }: Cluster, batch: Batch): Batch[] {
+  const { phase, turns } = batch
+  if (turns.length < 2) return [batch]
+  const ordered = new Map<string, string[]>()
+  for (const { name, isOrdered, pods } of state.workloads ?? [])
+    if (isOrdered) for (const { node } of pods) ordered.getOrInsert(node, []).push(name)
+  const parts: { turns: Turn[]; held: Set<string> }[] = []
+  for (const turn of turns) {
+    const own = (movesPods(turn) && turn.action !== 'leave' && ordered.get(turn.node)) || []
+    const part = parts.find(({ held }) => !own.some((name) => held.has(name))) ?? {
+      turns: [],
+      held: new Set(),
+    }
+    if (part.turns.length === 0) parts.push(part)
+    part.turns.push(turn)
+    for (const name of own) part.held.add(name)
+  }
+  return parts.length === 1
+    ? [batch]
+    : parts.map((part, at) => ({ phase, turns: part.turns, shown: at === 0 ? turns : [] }))
 }
 
 export const startsNode = ({ action }: Change): boolean =>
@@ -72,7 +100,7 @@ export function schedule(cluster: Cluster, request: Request): Batch[] {
       turns: batch.map(memberTurn),
     })),
   ])
-  return withReplacements(cluster, request, batches)
+  return withReplacements(cluster, request, batches).flatMap((batch) => splitForWorkloads(cluster, batch))
 }
 
 /** etcd admits no member while another is down, so all former members leave before the first of these joins. */

@@ -3,13 +3,6 @@ import type { Budget, Pod } from '../kubernetes/api/kinds.js'
 import { budgetsOf } from '../kubernetes/budgets.js'
 import type { HeldPod } from './state.js'
 
-export const heldPodFields = [
-  'metadata.labels',
-  'metadata.ownerReferences.kind',
-  'spec.nodeName',
-  'status.phase',
-]
-
 /** Returns the pods that would hold up the drain of their node. */
 export function heldPodsOf(pods: readonly Pod[], all: readonly Budget[]): HeldPod[] {
   const spent = Map.groupBy(

@@ -1,4 +1,5 @@
 import type { Remedy } from 'tsplay/kit'
+import type { Placement } from '../applications/placement.js'
 import type { ClusterNode, ServerAnswer } from '../cluster/cluster-view.js'
 import type { HostIdentity, InventoryHost } from '../cluster/host-match.js'
 import type { ClusterInfo, EmptyToken, Text } from '../cluster/types.js'
@@ -73,6 +74,7 @@ export interface State {
   /** These are read only if a plan needs them. */
   readonly volumes?: readonly Volume[] | undefined
   readonly pods?: readonly HeldPod[] | undefined
+  readonly workloads?: readonly Placement[] | undefined
   /** The nodes that have stopped reporting while the plan waited for that. */
   readonly silenced?: readonly string[] | undefined
   /** The metrics of each API server on its start and on deprecated APIs. The text is empty if they cannot be read. */

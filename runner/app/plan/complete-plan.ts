@@ -22,7 +22,8 @@ export interface PlannedChange {
 export type Note = Pick<PlannedChange, 'text' | 'hosts' | 'isOwn'>
 
 /** Everything that a run would do: the outline of its playbook, and the changes that the outline does not cover. */
-export interface CompletePlan extends Pick<Outline, 'steps' | 'risks' | 'machines' | 'skipped'> {
+export interface CompletePlan
+  extends Pick<Outline, 'steps' | 'risks' | 'estimates' | 'machines' | 'skipped'> {
   readonly changes: readonly PlannedChange[]
   /** The changes that a step stands for, by the name under which they are counted. */
   readonly counted: ReadonlyMap<string, readonly PlannedChange[]>
@@ -35,6 +36,7 @@ export const emptyOutline: Outline = {
   steps: [],
   warnings: [],
   risks: [],
+  estimates: [],
   skipped: [],
   covers: [],
 }

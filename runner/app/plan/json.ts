@@ -21,7 +21,7 @@ export function planJson({ plan, hasChanges, redactor }: Prediction): string {
       at,
       remedies,
     })),
-    risks: plan.risks,
+    risks: [...plan.risks, ...plan.estimates],
     skipped: plan.skipped,
   }
   return `${JSON.stringify(redactor.clean(data), null, 2)}\n`

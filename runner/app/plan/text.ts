@@ -70,7 +70,7 @@ export const planRows = (plan: CompletePlan, isFull: boolean): Row[] => [
   ),
   ...section(
     'Losses and outages',
-    plan.risks.map((text) => ({ mark: '!', text })),
+    [...plan.risks, ...plan.estimates].map((text) => ({ mark: '!', text })),
   ),
   { text: `${countsLine(plan)}${skippedText(plan)}` },
 ]

@@ -80,6 +80,9 @@ export const outline = z.strictObject({
   steps: z.array(step).default([]).describe('The steps, in their order.'),
   warnings: z.array(reason).default([]).describe('Warnings. A saved plan does not compare them.'),
   risks: texts.describe('Losses and outages.'),
+  estimates: texts.describe(
+    'Likely outages. They are listed with the risks, but a saved plan does not compare them.',
+  ),
   skipped: texts.describe('The hosts that the plan leaves out. A saved plan compares them.'),
   covers: z.array(cover).default([]).describe('The results of tasks that the changes and steps stand for.'),
 })

@@ -9,7 +9,7 @@ import { applyOrPredict, planModule, validate } from '../../../runner/engine/tas
 import { UnknownError } from '../../../runner/engine/task/unknown.js'
 import { ModuleFailure } from '../../../runner/modules/kit/module.js'
 import { localController } from '../../support/cases.js'
-import { validArguments } from '../../support/hostile.js'
+import { apiReaders, apiWriters, validArguments } from '../../support/hostile.js'
 import { findModule, modules } from '../../support/library.js'
 import { openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
@@ -156,7 +156,7 @@ const unlisted: Readonly<Record<string, string>> = {
     ...['k3s_docker_cluster', 'k3s_docker_remove', 'node_conformance_host'],
     ...['helm_info', 'k8s_drain', 'k8s_scale', 'kube_volumes', 'kube_objects', 'kube_failed_charts'],
     ...['kube_traefik_info', 'kubeadm_images', 'k3s_join_token', 'k3s_wake_pods'],
-    'kubeadm_policy_plan',
+    ...['kubeadm_policy_plan', ...apiReaders, ...apiWriters],
     ...['kube_defragment', 'kube_evidence', 'kube_probe', 'kube_space', 'k3s_reset_script'],
     ...['k3s_cluster_info', 'k3s_command', 'k3s_start', 'mysql_db', 'mysql_query', 'mysql_user'],
     ...['mysql_variables', 'postgresql_db', 'postgresql_ext', 'postgresql_privs', 'postgresql_query'],
@@ -177,7 +177,7 @@ const unlisted: Readonly<Record<string, string>> = {
   ...exempt('only reads, and tells what is there', [
     ...['kube_lost_nodes', 'k3s_token_info', 'kube_unproven_info'],
     ...['kube_schedule_state', 'kube_server_backups', 'kube_silent_nodes', 'kube_former_servers'],
-    ...['inspect', 'k3s_file_state', 'kube_held_pods', 'k3s_key_check', 'kube_installation'],
+    ...['inspect', 'k3s_file_state', 'k3s_key_check', 'kube_installation'],
     ...[
       'kubeadm_cluster_settings',
       'kubeadm_node_settings',

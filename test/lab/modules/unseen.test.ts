@@ -8,7 +8,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { BatchedQuery, Query } from '../../../runner/modules/kit/batched-query.js'
 import { localController, runModule } from '../../support/cases.js'
-import { validArguments } from '../../support/hostile.js'
+import { apiReaders, apiWriters, validArguments } from '../../support/hostile.js'
 import { findModule, modules } from '../../support/library.js'
 import { type Lab, openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
@@ -182,7 +182,7 @@ const exemptModules: Readonly<Record<string, string>> = {
   kube_lost_nodes: 'asks the cluster',
   k3s_join_token: 'asks the cluster',
   k3s_token_info: 'runs as root, and only reports',
-  kube_held_pods: 'asks the cluster',
+  ...Object.fromEntries([...apiReaders, ...apiWriters].map((name) => [name, 'asks the cluster'])),
   kube_volumes: 'asks the cluster',
   kubeadm_cluster_info: 'asks the cluster',
   kube_installation: 'takes no path, and names a file that it may not read in its result',
@@ -286,6 +286,7 @@ const modulesWithoutQuery: Readonly<Record<string, string>> = {
   kubeadm_step: 'the same',
   kube_checkpoint: 'the same',
   kube_unproven: 'the same',
+  ...Object.fromEntries(apiWriters.map((name) => [name, 'the same'])),
   k3s_bucket_download: 'always downloads',
   tempfile: 'always makes another one',
   wait_for_connection: 'is what waits until there is an answer',

@@ -1,6 +1,7 @@
 import { parseK3s } from '../../lab/k3s-releases.js'
 import { type Lab, stateOf } from '../../lab/lab.js'
 import { isolateNetwork } from '../../lab/network.js'
+import { k3sApplications } from '../applications/scenario.js'
 import { installRustTools } from '../defaults/rust-tools.js'
 import { options } from '../driver/options.js'
 import { testedBuild } from '../driver/program.js'
@@ -85,6 +86,7 @@ export const k3sScenarios = {
   ),
   'k3s-tutorial': tutorialScenario(testedBuild.program),
   'k3s-losses': k3sLosses,
+  'k3s-applications': k3sApplications,
   'k3s-lists': k3sLists,
   'k3s-interruptions': k3sInterruptions,
   'k3s-offsite-etcd': offsiteScenario('etcd'),

@@ -1,4 +1,6 @@
 import assert from 'node:assert/strict'
+import { whileServing } from '../applications/client.js'
+import { placeSite } from '../applications/site.js'
 import type { Cluster } from '../driver/cluster.js'
 import { eventually } from '../driver/eventually.js'
 import { createCanaries } from '../shared/canaries.js'
@@ -68,7 +70,7 @@ async function joinByDownloads(cluster: Cluster): Promise<void> {
   }
 }
 
-/** Adds and removes an agent. Removal must respect the disruption budget and keep the data of a mounted volume. */
+/** Adds an agent, reboots the other without an outage, and removes the new one. Removal must respect the disruption budget and keep the data of a mounted volume. */
 export async function scale(cluster: Cluster): Promise<void> {
   const { servers, agents } = cluster
   await joinByDownloads(cluster)
@@ -82,6 +84,11 @@ export async function scale(cluster: Cluster): Promise<void> {
   assert.doesNotMatch(await cluster.kubectl('get node agent-2'), /SchedulingDisabled/)
 
   await cluster.kubectl(`uncordon ${agents.join(' ')}`)
+  await placeSite(cluster, agents[0]!, 5)
+  await whileServing(cluster, 'reboot --drain', () =>
+    cluster.play('reboot', `--node=${agents[0]}`, '--drain'),
+  )
+  await cluster.kubectl('delete deployment,service,ingress site')
   const volume = '"/var/lib/kubelet/plugins/a volume"'
   await cluster.sh(
     'agent-2',

@@ -1,4 +1,5 @@
 import { expect } from 'vitest'
+import { kubeadmApplications } from '../applications/scenario.js'
 import { Cluster } from '../driver/cluster.js'
 import { options } from '../driver/options.js'
 import type { Scenario } from '../driver/scenario.js'
@@ -118,6 +119,7 @@ export const kubeadmScenarios = {
     ...scenarioOf({ servers: 3, steps: dailyOrder.join(' ') }),
     afterStep: async () => undefined,
   },
+  'kubeadm-applications': kubeadmApplications,
   'kubeadm-shards': scenarioOf({ servers: 1, steps: 'prepare create shards reset' }),
   'kubeadm-single': scenarioOf({
     servers: 1,

@@ -11,6 +11,7 @@ const approved: CompletePlan = {
   warnings: [],
   steps: [step('Drain a1'), step('Remove a1')],
   skipped: [],
+  estimates: [],
   risks: ['a1 has no volumes'],
 }
 

@@ -52,6 +52,8 @@ const testedElsewhere: Readonly<Record<string, readonly [why: string, test: stri
   k3s_join_token: ['a cluster', 'test/integration/roles/kubernetes/volumes.test.ts'],
   k3s_token_info: ['the files of k3s', 'test/unit/roles/machines/node-files.test.ts'],
   kube_held_pods: ['a cluster', 'test/integration/roles/kubernetes/volumes.test.ts'],
+  kube_vacate: ['a cluster', 'test/integration/roles/kubernetes/applications.test.ts'],
+  kube_await_workloads: ['a cluster', 'test/integration/roles/kubernetes/applications.test.ts'],
   kube_volumes: ['a cluster', 'test/integration/roles/kubernetes/volumes.test.ts'],
   ...Object.fromEntries(
     [

@@ -9,5 +9,5 @@ kube_plan_arguments:
   approved: <%= vars.tsplay_approved ?? omit %>
 
 # The same, with what again.yaml has read.
-kube_full_arguments: "<%= { ...kube_plan_arguments, volumes: vars.kube_volume_list?.volumes, pods: vars.kube_pod_list?.pods, metrics: kube_metrics } %>"
+kube_full_arguments: "<%= { ...kube_plan_arguments, volumes: vars.kube_volume_list?.volumes, pods: vars.kube_pod_list?.pods, workloads: vars.kube_pod_list?.workloads, metrics: kube_metrics } %>"
 kube_metrics: "<%= (vars.kube_metric_list?.results ?? []).map(each => ({ host: each.item, text: each.text })) %>"

@@ -69,21 +69,42 @@ export interface Node extends Item<'Node'> {
 
 export interface ContainerStatus {
   readonly ready?: boolean
+  readonly restartCount?: number
+  readonly containerID?: string
   readonly state?: {
     readonly waiting?: { readonly reason?: string; readonly message?: string }
     readonly terminated?: { readonly message?: string; readonly exitCode: number }
   }
 }
 
+export interface Toleration {
+  readonly key?: string
+  readonly operator?: string
+  readonly value?: string
+  readonly effect?: string
+}
+
 export interface PodSpec {
   readonly nodeName?: string
+  readonly restartPolicy?: string
+  readonly nodeSelector?: Labels
+  readonly affinity?: {
+    readonly nodeAffinity?: {
+      readonly requiredDuringSchedulingIgnoredDuringExecution?: {
+        readonly nodeSelectorTerms: readonly Term[]
+      }
+    }
+  }
+  readonly tolerations?: readonly Toleration[]
   readonly hostNetwork?: boolean
   readonly containers?: readonly {
     readonly image?: string
+    readonly args?: readonly string[]
     readonly env?: readonly { readonly name: string; readonly value?: string }[]
   }[]
   readonly volumes?: readonly {
     readonly emptyDir?: object
+    readonly hostPath?: object
     readonly persistentVolumeClaim?: { readonly claimName: string }
   }[]
 }
@@ -96,6 +117,7 @@ export interface Pod extends Item<'Pod'> {
     readonly message?: string
     readonly podIP?: string
     readonly conditions?: readonly Condition[]
+    readonly initContainerStatuses?: readonly ContainerStatus[]
     readonly containerStatuses?: readonly ContainerStatus[]
   }
 }
@@ -133,7 +155,11 @@ export interface Event extends Item<'Event'> {
 
 /** An object that runs pods from a template. */
 export interface Controller<Kind extends string> extends Item<Kind> {
-  readonly spec?: { readonly replicas?: number; readonly template?: { readonly spec?: PodSpec } }
+  readonly spec?: {
+    readonly replicas?: number
+    readonly strategy?: { readonly type?: string }
+    readonly template?: { readonly spec?: PodSpec }
+  }
   readonly status?: { readonly updatedReplicas?: number; readonly availableReplicas?: number }
 }
 
@@ -186,6 +212,8 @@ export interface Kinds {
   events: Event
   deployments: Controller<'Deployment'>
   daemonsets: Controller<'DaemonSet'>
+  replicasets: Controller<'ReplicaSet'>
+  statefulsets: Controller<'StatefulSet'>
   poddisruptionbudgets: Budget
   persistentvolumes: PersistentVolume
   networkpolicies: Item<'NetworkPolicy'>
@@ -208,6 +236,8 @@ export const resources: { readonly [R in Resource]: readonly [Kinds[R]['kind'], 
   events: ['Event', 'v1'],
   deployments: ['Deployment', 'apps/v1'],
   daemonsets: ['DaemonSet', 'apps/v1'],
+  replicasets: ['ReplicaSet', 'apps/v1'],
+  statefulsets: ['StatefulSet', 'apps/v1'],
   poddisruptionbudgets: ['PodDisruptionBudget', 'policy/v1'],
   persistentvolumes: ['PersistentVolume', 'v1'],
   networkpolicies: ['NetworkPolicy', 'networking.k8s.io/v1'],

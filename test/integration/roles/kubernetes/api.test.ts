@@ -184,7 +184,7 @@ it.each([
   ['kube_workloads', {}, { items: null }],
   ['kube_api_metrics', {}, { text: '' }],
   ['kube_kubelet_driver', { node: 'a' }, { driver: null }],
-  ['kube_held_pods', {}, { pods: [] }],
+  ['kube_held_pods', {}, { pods: [], workloads: [] }],
   ['kubeadm_status_info', {}, { requests: [], policies: null }],
 ])('%s goes on while the API is down', async (module, args, fields) => {
   expect(await call(module, { ...args, ...down })).toEqual(fields)

@@ -105,6 +105,7 @@ test.each(shellNames)('kube_held_pods finds a bare pod and its used-up budget, u
   )
   await setStatus('pod/db', { phase: 'Running' })
   expect((await run('kube_held_pods', { kubectl: 'kubectl' }, { shell })).fields).toEqual({
+    workloads: [],
     pods: [{ node: 'a', name: 'default/db', controlled: false, budgets: [expect.stringMatching(/db$/)] }],
   })
 })

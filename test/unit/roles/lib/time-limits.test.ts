@@ -38,7 +38,7 @@ it('no task or play relies on the default time limit of its module', () => {
   // `service` and `systemd` are exempt: systemd times out long before the default timeout of these modules.
   const modules = {
     timeout:
-      /^(k8s_(node|manifest|wait)|(k3s|kubeadm)_cluster_(info|settings)|kube_(list|record|patch|delete|cordon|workloads|held_pods|silent_nodes|former_servers)|k3s_(start|leave|docker_cluster|docker_remove)|kube_verify|kubeadm_(leave|quorum)|wait_for|uri|get_url)$/,
+      /^(k8s_(node|manifest|wait)|(k3s|kubeadm)_cluster_(info|settings)|kube_(list|record|patch|delete|cordon|vacate|await_workloads|workloads|held_pods|silent_nodes|former_servers)|k3s_(start|leave|docker_cluster|docker_remove)|kube_verify|kubeadm_(leave|quorum)|wait_for|uri|get_url)$/,
     lock_timeout: /^(package|apt|dnf)$/,
     gather_timeout: /^(setup|kube_installation)$/,
     reboot_timeout: /^reboot$/,

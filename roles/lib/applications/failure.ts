@@ -1,0 +1,24 @@
+import { ModuleFailure } from 'tsplay'
+import { optionText, refusal, withCode } from 'tsplay/kit'
+
+const maxLines = 10
+
+/** Shortens a list of workloads to what fits a screen. */
+export const firstLines = (lines: readonly string[]): string[] =>
+  lines.length > maxLines ? [...lines.slice(0, maxLines), `and ${lines.length - maxLines} more`] : [...lines]
+
+/** Builds the failure of a wait for workloads. */
+export const workloadFailure = (cause: string, lines: readonly string[]): ModuleFailure =>
+  new ModuleFailure(
+    withCode(
+      'workloads-down',
+      refusal(
+        [`${cause}:`, ...firstLines(lines)].join('\n  '),
+        { text: 'Find the cause', command: 'status' },
+        `If they only need longer, add ${optionText('cluster_workload_timeout', 'SECONDS')}; 0 skips the waits for workloads`,
+      ),
+    ),
+  )
+
+export const interruption = (): ModuleFailure =>
+  new ModuleFailure(['interrupted while it waited for workloads']).coded('interrupted')
