@@ -26,7 +26,10 @@ const entries = yamlFiles.flatMap(({ path, text }) =>
 it('every time limit and retry count scales with cluster_timeout_factor', () => {
   // A value may refer to another timeout variable, because that variable's definition is checked too.
   const scaledByFactor = /cluster_timeout_factor|_timeout\b(?! \?\? \d+ %>)/
-  const limits = entries.filter(({ key }) => /timeout$|retries$/.test(key))
+  // A mapping declares an option.
+  const limits = entries.filter(
+    ({ key, value }) => /timeout$|retries$/.test(key) && !(value instanceof Object),
+  )
   const fixed = limits.filter(
     ({ value }) => value !== null && value !== 0 && !scaledByFactor.test(String(value)),
   )
