@@ -102,7 +102,10 @@ async function killed(cluster: LossyCluster): Promise<void> {
   })
   await cluster.killWhen('reboot', () => isDoubled, `--node=${node}`)
   await watching
-  await cluster.tsplay(['apply', '--yes'])
+  await cluster.status()
+  assert.equal(cluster.firstCommand[0], 'reboot')
+  await cluster.tsplay([...cluster.firstCommand, '--yes'])
+  await cluster.tsplay(['status', '--strict'])
   assert.equal(await sizes(cluster), before)
 }
 

@@ -1,5 +1,4 @@
 import { hostList } from 'tsplay/kit'
-import { cordonLabel } from '../../cluster/marks.js'
 import { isOlder, oldestFirst } from '../../cluster/releases.js'
 import {
   type Case,
@@ -47,13 +46,10 @@ export function skippedNodes(state: Case): Diagnosis[] {
 export function cordons(state: Case): Diagnosis[] {
   const cordoned = state.hosts.filter(({ node }) => node?.cordoned)
   if (cordoned.length === 0) return []
-  const kubectl = kubectlOf(state)
+  const byHand = cordoned.filter(({ node }) => node!.cordonedFor === null)
   // cluster.yaml leaves a node alone that may still have to reboot.
-  const byHand = cordoned.filter(({ node }) => [null, 'reboot'].includes(node!.cordonedFor))
-  const names = byHand.map(({ name }) => name).join(' ')
-  const unlabel = byHand.some(({ node }) => node!.cordonedFor !== null)
-    ? ` && ${kubectl} label node ${names} ${cordonLabel}-`
-    : ''
+  const rebooting = cordoned.filter(({ node }) => node!.cordonedFor === 'reboot')
+  const reboot = { cluster_named_nodes: namesOf(rebooting).join(','), drain: true }
   return [
     {
       cause: 'cordoned',
@@ -64,7 +60,17 @@ export function cordons(state: Case): Diagnosis[] {
           `${host}: cordoned ${node!.cordonedFor === null ? 'outside tsplay' : `by a run of tsplay that has not finished (${node!.cordonedFor})`}`,
       ),
       steps: [
-        ...(byHand.length < cordoned.length
+        ...(rebooting.length > 0
+          ? [
+              playbook(
+                state,
+                'Repeat the interrupted reboot or patch, or reboot only these nodes',
+                'reboot',
+                reboot,
+              ),
+            ]
+          : []),
+        ...(byHand.length + rebooting.length < cordoned.length
           ? [playbook(state, 'Repeat the interrupted command, or uncordon its nodes', 'cluster')]
           : []),
         ...(byHand.length > 0
@@ -72,7 +78,7 @@ export function cordons(state: Case): Diagnosis[] {
               onHosts(
                 'Uncordon, if the maintenance is over',
                 [state.answered!],
-                `${kubectl} uncordon ${names}${unlabel}`,
+                `${kubectlOf(state)} uncordon ${byHand.map(({ name }) => name).join(' ')}`,
               ),
             ]
           : []),

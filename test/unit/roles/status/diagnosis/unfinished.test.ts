@@ -14,6 +14,12 @@ it('prints the inventory line after an interrupted upgrade with -e, and no resto
   ])
 })
 
+it('finishes an interrupted reboot with tsplay, which also restores the size of Traefik', () => {
+  expect(commands(diagnosed({ a1: { node: { cordoned: true, cordonedFor: 'reboot' } } })[0]!.steps)[0]).toBe(
+    'reboot.yaml -e cluster_named_nodes=a1 -e drain=true',
+  )
+})
+
 describe('a host that a run has left halfway', () => {
   const leaving = { node: { cordoned: true, cordonedFor: 'removal' } }
   const old = { installed: 'v1.34.1' }
