@@ -3,7 +3,7 @@
   options:
     cluster_skip_unreachable: { type: bool, flag: skip-unreachable, description: continue without agents that do not respond }
     cluster_force_drain: { type: bool, flag: force-drain, description: continue if a drain fails or takes too long }
-    cluster_workload_timeout: { type: int, flag: workload-timeout, value: SECONDS, description: 'how long to wait for the workloads of a node; 0 skips that (300)' }
+    cluster_workload_timeout: { type: int, flag: workload-wait, value: SECONDS, description: 'how long to wait for the workloads of a node; 0 skips that (300)' }
     cluster_named_nodes: { type: str, flag: node, value: NODE, argument: true, several: true, needs_declaration: true, description: 'the nodes, or their hosts (all)' }
     batch: { type: amount, description: 'how many agents restart at once, such as 3 or 25% (cluster_agents_at_once)' }
     discard_settings: { type: bool, description: accept the loss of node settings that tsplay did not write }

@@ -45,7 +45,7 @@ export const consentCodes: Catalogue = {
   'unstoppable-node': ['A leaving node is Ready but unreachable.', 'Restore SSH, or add `--force`.'],
   'workloads-down': [
     'A workload is not back after a drain or a reboot.',
-    'Correct the cause, or raise `--workload-timeout`.',
+    'Correct the cause, or raise `--workload-wait`.',
   ],
   'volume-loss': ['Volumes would be lost.', 'Move them, or add `--discard-volumes`.'],
 }

@@ -55,7 +55,7 @@ async function crashes(cluster: LossyCluster): Promise<void> {
   })
   const words = ['reboot', 'agent-1', 'agent-2', '--drain', '--yes']
   const next = await bootTime(cluster, 'agent-2')
-  const { output } = await cluster.tsplay([...words, '--workload-timeout', '40'], { exitCodes: [2] })
+  const { output } = await cluster.tsplay([...words, '--workload-wait', '40'], { exitCodes: [2] })
   const flat = output.replace(/\s+/g, ' ')
   assert.match(flat, /default\/picky: down while their only pod moves/)
   assert.match(
