@@ -26,22 +26,21 @@ export const kubeVolumes = defineReader({
   doc: {
     summary: 'List the volumes of a cluster that hold data, with their nodes',
     description:
-      'Runs on a server. Returns `volumes`, and `nodes`: the names of all nodes. Fails if they cannot be read. Changes nothing.',
+      'Runs on a server. Returns `volumes`, and if there are any, `nodes`: the names of all nodes. Fails if they cannot be read. Changes nothing.',
     examples: ['- kube_volumes: { kubectl: <%= kube_kubectl %> }\n  register: found'],
   },
   args: z.strictObject(apiArgs),
   async probe(host, args) {
     const client = concurrent(clientFor(host, args))
-    const [volumes, replicas, listed] = await Promise.all([
+    const fail = onFailure((cause) => {
+      throw new ModuleFailure(`the volumes of the cluster cannot be read: ${cause}`)
+    })
+    const [volumes, replicas] = await Promise.all([
       list(client, 'persistentvolumes'),
-      // kubectl finds the version in which Longhorn serves them.
+      // A volume of Longhorn may have no PV. kubectl finds the version in which its replicas are served.
       getKind<Replica>(client, ['replicas.longhorn.io', '--all-namespaces']),
-      list(client, 'nodes', { fields: nodeFields }),
-    ]).catch(
-      onFailure((cause) => {
-        throw new ModuleFailure(`the volumes of the cluster cannot be read: ${cause}`)
-      }),
-    )
+    ]).catch(fail)
+    if (volumes.length === 0 && !replicas?.length) return { volumes: [], nodes: [] }
     if (replicas === undefined && volumes.some(isLonghorn))
       throw new ModuleFailure(
         refusal('the cluster has volumes of Longhorn, but their replicas cannot be read', {
@@ -49,7 +48,7 @@ export const kubeVolumes = defineReader({
           lines: ['kubectl get replicas.longhorn.io -A'],
         }),
       ).coded('unknown-volumes')
-    const nodes = listed.map(storageNodeOf)
+    const nodes = (await list(client, 'nodes', { fields: nodeFields }).catch(fail)).map(storageNodeOf)
     return { volumes: volumesOf(volumes, replicas ?? [], nodes), nodes: nodes.map(({ name }) => name) }
   },
 })

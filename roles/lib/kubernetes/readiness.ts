@@ -80,6 +80,6 @@ export async function poll<T>(
       if (!(error instanceof ModuleFailure) || Date.now() >= end) throw error
     }
     const pause = Math.max(0.2, Math.min(args.wait_sleep, (end - Date.now()) / 1000))
-    await host.query(pauseScript({ pause: `${pause}` }, { timeoutMs: (pause + 60) * 1000 }))
+    await host.query(pauseScript({ pause: `${pause}` }, { timeoutMs: Math.ceil(pause + 60) * 1000 }))
   }
 }

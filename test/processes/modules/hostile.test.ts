@@ -10,8 +10,23 @@ import {
 } from '../../support/hostile.js'
 import { findModule, modules } from '../../support/library.js'
 
-/** Arguments with file content, which may contain any byte. */
-const contentArguments = ['copy.content', 'kube_first_configs.configs']
+/** Arguments that may contain any byte: file content, data that is sent as JSON, and mappings whose other keys are dropped. */
+const contentArguments = [
+  ...['copy.content', 'kube_first_configs.configs'],
+  ...[
+    'kube_patch.patch',
+    'kube_verify_pods.objects',
+    'kube_person_objects.request',
+    'kube_person_signing.request',
+  ],
+  ...[
+    'k3s_leave.nodes',
+    'kubeadm_leave.nodes',
+    'kube_vacate.nodes',
+    'kube_network_pods.nodes',
+    'kube_await_workloads.expected',
+  ],
+]
 
 test.each(validArguments())('$module.name: the baseline arguments are valid', ({ module, args }) => {
   expect(invalidArgumentNames(module, args)).toBeUndefined()
