@@ -18,7 +18,6 @@ export const kubeRecord = defineReader({
     required: bool.describe('Whether a failed request fails the task. Otherwise `json` is null.'),
     ...apiArgs,
   }),
-  canPrefetch: true,
   canOverlap: true,
   probe(host, args): Promise<{ json: string | null }> {
     const found = find(clientFor(host, args), 'configmaps', args.name, { namespace: 'kube-system' }).then(

@@ -1,7 +1,12 @@
 import { defineModule, z } from 'tsplay'
 import { bool, int, seconds, text, textList } from 'tsplay/kit'
 import { type Shortfall, shortfallsOf } from 'tsplay/roles/lib/applications/availability.js'
-import { firstLines, interruption, workloadFailure } from 'tsplay/roles/lib/applications/failure.js'
+import {
+  firstLines,
+  interruption,
+  waitReporter,
+  workloadFailure,
+} from 'tsplay/roles/lib/applications/failure.js'
 import { readSnapshot } from 'tsplay/roles/lib/applications/read.js'
 import { operatorMs } from 'tsplay/roles/lib/applications/vacate.js'
 import { apiArgs, clientFor } from 'tsplay/roles/lib/kubernetes/api/module.js'
@@ -34,7 +39,7 @@ export const kubeAwaitWorkloads = defineModule({
   diff: ({ expected }) =>
     expected.length === 0 ? undefined : { summary: ['wait for the workloads'], waits: true, data: undefined },
   async apply(host, args) {
-    const start = Date.now()
+    const [start, report] = [Date.now(), waitReporter(host)]
     const read = async (): Promise<Shortfall[]> =>
       shortfallsOf(args.expected, (await readSnapshot(clientFor(host, args))).workloads, {
         hasRebooted: args.rebooted,
@@ -43,12 +48,7 @@ export const kubeAwaitWorkloads = defineModule({
     const faultsOf = (found: readonly Shortfall[]) =>
       found.filter(({ lacksNode }) => !(lacksNode && args.removal))
     const isOver = (found: readonly Shortfall[]): boolean => {
-      host.waitsFor?.(
-        faultsOf(found)
-          .slice(0, 3)
-          .map(({ name }) => name)
-          .join(', '),
-      )
+      report(faultsOf(found).map(({ name }) => name))
       return faultsOf(found).length === 0 || host.isInterrupted?.() === true
     }
     const found = await poll(host, { wait_timeout: args.wait, wait_sleep: 2 }, read, isOver)

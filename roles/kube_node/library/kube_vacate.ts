@@ -1,7 +1,7 @@
 import { defineModule, z } from 'tsplay'
 import { bool, seconds, text, textList } from 'tsplay/kit'
 import { expectationsOf } from 'tsplay/roles/lib/applications/availability.js'
-import { interruption, workloadFailure } from 'tsplay/roles/lib/applications/failure.js'
+import { interruption, waitReporter, workloadFailure } from 'tsplay/roles/lib/applications/failure.js'
 import { restoreSizes } from 'tsplay/roles/lib/applications/packaged.js'
 import { readSnapshot } from 'tsplay/roles/lib/applications/read.js'
 import { Vacating } from 'tsplay/roles/lib/applications/vacate.js'
@@ -54,13 +54,14 @@ export const kubeVacate = defineModule({
       [...names, ...args.batch],
       before,
     )
+    const report = waitReporter(host)
     try {
       await vacating.doublePackaged(args.distribution)
       // Each eviction starts the time limit again, because a StatefulSet may have several pods to move.
       for (let waiting = await vacating.step(before); waiting.size > 0;) {
         const { length: evictions } = vacating.evicted
         const isOver = (left: ReadonlyMap<string, string>): boolean => {
-          host.waitsFor?.([...left.keys()].slice(0, 3).join(', '))
+          report([...left.keys()])
           return left.size === 0 || vacating.evicted.length > evictions || host.isInterrupted?.() === true
         }
         waiting = await poll(host, { wait_timeout: args.wait, wait_sleep: 1 }, () => vacating.next(), isOver)

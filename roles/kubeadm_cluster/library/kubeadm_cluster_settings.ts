@@ -57,7 +57,7 @@ export const kubeadmClusterSettings = defineModule({
   }),
   async probe(host, args) {
     const client = clientFor(host, args)
-    const [objects, nodes, pods, defaults] = await Promise.all([
+    const [objects, nodes, pods] = await Promise.all([
       getManaged<SystemObject>(client, namespace, [
         ...configMaps,
         'deployment/coredns',
@@ -65,8 +65,8 @@ export const kubeadmClusterSettings = defineModule({
       ]),
       list(client, 'nodes'),
       list(client, 'pods', { namespace, labelSelector: 'component=kube-apiserver,tier=control-plane' }),
-      host.query(defaultsScript({ bin: args.bin })),
     ])
+    const defaults = await host.query(defaultsScript({ bin: args.bin }))
     const kubelets = await readKubelets({ ...client, timeout: args.timeout / 6 }, args.kubelets ? nodes : [])
     const reading = readCluster({ objects, nodes, pods, defaults: outputText(defaults.stdout), kubelets })
     if (reading === null)

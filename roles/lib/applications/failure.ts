@@ -1,4 +1,4 @@
-import { ModuleFailure } from 'tsplay'
+import { ModuleFailure, type ProbeHost } from 'tsplay'
 import { optionText, refusal, withCode } from 'tsplay/kit'
 
 const maxLines = 10
@@ -22,3 +22,13 @@ export const workloadFailure = (cause: string, lines: readonly string[]): Module
 
 export const interruption = (): ModuleFailure =>
   new ModuleFailure(['interrupted while it waited for workloads']).coded('interrupted')
+
+/** Returns a function that shows which workloads a task waits for, whenever they change. */
+export function waitReporter(host: ProbeHost): (workloads: readonly string[]) => void {
+  let shown = ''
+  return (workloads) => {
+    const text = workloads.slice(0, 3).join(', ')
+    if (text !== '' && text !== shown) host.waitsFor?.(text)
+    shown = text
+  }
+}

@@ -204,6 +204,8 @@ describe('a reinstalled host', () => {
 
 describe('a node with a volume', () => {
   it('stays when its pool shrinks', async () => {
+    const spec = { nodeName: 'green', containers: [{ name: 'main', image: 'none' }] }
+    await apply({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'guest' }, spec })
     expect(drains(await succeed('scale', 'pool=agent', 'replicas=2'))).not.toEqual([])
     expect(await nodes()).toEqual(['blue Ready', 'red Ready', 'white Ready'])
     expect([await hasK3s('agent-2'), (await k3s.sh('server-2', `cat ${fileOf('orders')}`)).text]).toEqual([

@@ -171,7 +171,7 @@ describe.each(slowTestShells)('under %s', (shell) => {
 
   test('fails when kubectl fails instead of treating the node as absent', async () => {
     await expect(play('k8s_node', { name: 'server-1', kubectl: '/bin/false' })).rejects.toThrow(
-      'failed with exit code 1',
+      'kubectl get failed: exit code 1',
     )
     await expect(play('k8s_wait', { api: true, kubectl: '/nonexistent', timeout: 0 })).rejects.toThrow(
       'not ready',

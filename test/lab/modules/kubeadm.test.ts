@@ -83,9 +83,9 @@ describe.each(shellNames)('under %s', (shell) => {
     )
     const nodes = [true, false].map((server) => ({ name: `server-${server}`, addresses: [], server }))
     const { fields } = await runOn(host, 'kubeadm_leave', { nodes, kubectl: 'false', timeout: 1 }, true)
-    expect(fields.stdout_lines).toEqual([
-      expect.stringMatching(/^kept .*etcd is unreachable/),
-      expect.stringMatching(/^kept /),
+    expect(fields.nodes).toMatchObject([
+      { outcome: 'kept', reason: expect.stringContaining('etcd is unreachable') },
+      { outcome: 'kept' },
     ])
   })
 })

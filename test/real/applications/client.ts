@@ -35,17 +35,20 @@ async function readerOf(cluster: Cluster) {
 /**
  * Requests the site each second while `operation` runs: through Traefik with k3s, and through a node port with kubeadm. As a load
  * balancer would, the client uses a node that is Ready and not cordoned. At most two requests may fail for each move of Traefik.
+ * @param through a node that stays up, for a cluster whose API this machine cannot reach
  */
 export async function whileServing(
   cluster: Cluster,
   name: string,
   operation: () => Promise<unknown>,
+  through?: string,
 ): Promise<void> {
-  const read = await readerOf(cluster)
+  const read = through ? undefined : await readerOf(cluster)
   const urlOf = (node: string) => `http://${cluster.addressOf(node)}:${isKubeadm(cluster) ? nodePort : 80}/`
   const traefiks = new Set<string>()
-  let up: string[] = []
+  let up = through ? [through] : []
   const look = async () => {
+    if (!read) return
     const [nodes, pods] = await Promise.all([
       read<Node>('nodes'),
       read<Pod>('namespaces/kube-system/pods?labelSelector=app.kubernetes.io/name=traefik'),

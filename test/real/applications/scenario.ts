@@ -180,5 +180,11 @@ export const k3sApplications: Scenario<LossyCluster> = {
 export const kubeadmApplications: Scenario<LossyCluster> = {
   lab: { nodes: 3, servers: 1, kubeadm: true, k3s: '' },
   open: (lab) => new LossyCluster(lab),
-  steps: { create: (cluster) => create(cluster, ['server-1'], {}), reboot, ordered, crashes },
+  steps: {
+    create: (cluster) =>
+      create(cluster, ['server-1'], { firewall_api_from: [`${stateOf(cluster.lab.dir).subnet}.1`] }),
+    reboot,
+    ordered,
+    crashes,
+  },
 }

@@ -52,7 +52,19 @@ export async function verify(cluster: Cluster): Promise<void> {
   await cluster.play('verify')
 }
 
-/** Joins an agent that downloads everything, and moves the Deployment to it. */
+/** Both replicas of a site without a budget begin on the node that reboots. */
+async function rebootWhileServing(cluster: Cluster): Promise<void> {
+  await placeSite(cluster, 'agent-2', 5)
+  await whileServing(
+    cluster,
+    'reboot --drain',
+    () => cluster.play('reboot', '--node=agent-2', '--drain'),
+    cluster.servers[0],
+  )
+  await cluster.kubectl('delete deployment,service,ingress site')
+}
+
+/** Joins an agent that downloads everything, reboots it, and moves the Deployment to it. */
 async function joinByDownloads(cluster: Cluster): Promise<void> {
   const { agents } = cluster
   cluster.setAgents([...agents, 'agent-2'])
@@ -60,6 +72,7 @@ async function joinByDownloads(cluster: Cluster): Promise<void> {
   const downloads = cluster.vars.airgap_dir ? await useDownloads(cluster, 'agent-2') : undefined
   try {
     assert.match(await cluster.play('scale'), /Pods on 3 nodes respond/)
+    await rebootWhileServing(cluster)
     await cluster.kubectl(`cordon ${agents.join(' ')}`)
     await cluster.kubectl('rollout restart deployment/canary')
     await cluster.kubectl('rollout status deployment/canary --timeout=180s')
@@ -70,7 +83,7 @@ async function joinByDownloads(cluster: Cluster): Promise<void> {
   }
 }
 
-/** Adds an agent, reboots the other without an outage, and removes the new one. Removal must respect the disruption budget and keep the data of a mounted volume. */
+/** Adds and removes an agent. Removal must respect the disruption budget and keep the data of a mounted volume. */
 export async function scale(cluster: Cluster): Promise<void> {
   const { servers, agents } = cluster
   await joinByDownloads(cluster)
@@ -84,11 +97,6 @@ export async function scale(cluster: Cluster): Promise<void> {
   assert.doesNotMatch(await cluster.kubectl('get node agent-2'), /SchedulingDisabled/)
 
   await cluster.kubectl(`uncordon ${agents.join(' ')}`)
-  await placeSite(cluster, agents[0]!, 5)
-  await whileServing(cluster, 'reboot --drain', () =>
-    cluster.play('reboot', `--node=${agents[0]}`, '--drain'),
-  )
-  await cluster.kubectl('delete deployment,service,ingress site')
   const volume = '"/var/lib/kubelet/plugins/a volume"'
   await cluster.sh(
     'agent-2',
