@@ -12,7 +12,6 @@
     k3s_docker_servers: { type: int, flag: servers, choices: ['1', '3', '5', '7'], description: 'the number of servers: 1, 3, 5 or 7' }
     k3s_docker_state: { type: str, flag: state, value: absent, choices: [present, absent], description: remove the cluster and its data }
     cluster_force_drain: { from: parts/options.yaml }
-    cluster_workload_timeout: { from: parts/options.yaml }
     kubeconfig: { from: parts/options.yaml, description: the kubeconfig to add the cluster to (~/.kube/config) }
 
 - name: Run k3s in Docker
