@@ -1,6 +1,6 @@
 import { createPrivateKey } from 'node:crypto'
 import { defineModule, z } from 'tsplay'
-import { seconds } from 'tsplay/kit'
+import { seconds, text } from 'tsplay/kit'
 import type { UserRequest } from 'tsplay/roles/lib/access/user/request.js'
 import { create, remove } from 'tsplay/roles/lib/kubernetes/api/change.js'
 import { find } from 'tsplay/roles/lib/kubernetes/api/list.js'
@@ -40,7 +40,7 @@ export const kubePersonSigning = defineModule({
   },
   args: z.strictObject({
     request: typed<UserRequest>('The result of `k3s_person_request`.'),
-    key: z.string().describe('The key of the person.'),
+    key: text.describe('The key of the person.'),
     wait: seconds.default(60).describe('How long to wait for the certificate, in seconds.'),
     ...apiArgs,
   }),

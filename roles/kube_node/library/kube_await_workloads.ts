@@ -24,7 +24,7 @@ export const kubeAwaitWorkloads = defineModule({
   },
   args: z.strictObject({
     expected: z
-      .array(z.object({ name: text, ready: int, containers: textList.default([]) }))
+      .array(z.strictObject({ name: text, ready: int, containers: textList.default([]) }))
       .describe('The workloads with their former ready pods, from `kube_vacate`.'),
     cause: text.describe('The start of the message of a failure.'),
     rebooted: bool.default(false).describe('Whether the containers of the node have ended since then.'),

@@ -10,7 +10,7 @@ import {
 } from '../../support/hostile.js'
 import { findModule, modules } from '../../support/library.js'
 
-/** Arguments that may contain any byte: file content, data that is sent as JSON, and mappings whose other keys are dropped. */
+/** Arguments that may contain any byte: file content, and data that is sent as JSON. */
 const contentArguments = [
   ...['copy.content', 'kube_first_configs.configs'],
   ...[
@@ -19,14 +19,10 @@ const contentArguments = [
     'kube_person_objects.request',
     'kube_person_signing.request',
   ],
-  ...[
-    'k3s_leave.nodes',
-    'kubeadm_leave.nodes',
-    'kube_vacate.nodes',
-    'kube_network_pods.nodes',
-    'kube_await_workloads.expected',
-  ],
 ]
+
+/** These take the nodes of a plan, and drop the keys that they do not read. */
+const nodeLists = ['k3s_leave.nodes', 'kubeadm_leave.nodes', 'kube_vacate.nodes', 'kube_network_pods.nodes']
 
 test.each(validArguments())('$module.name: the baseline arguments are valid', ({ module, args }) => {
   expect(invalidArgumentNames(module, args)).toBeUndefined()
@@ -61,7 +57,10 @@ describe.each(Object.values(modules))('$name', (module) => {
   test('rejects a NUL byte in any argument, and names the argument', () => {
     for (const { argument, args } of argumentsWith(module, () => ['a\0b', '/a\0b'])) {
       if (contentArguments.includes(`${module.name}.${argument}`)) continue
-      expect(invalidArgumentNames(module, args), JSON.stringify(args)).toContain(argument)
+      const { data } = module.args.safeParse(args)
+      if (nodeLists.includes(`${module.name}.${argument}`) && data)
+        expect(JSON.stringify(data)).not.toContain('\\u0000')
+      else expect(invalidArgumentNames(module, args), JSON.stringify(args)).toContain(argument)
     }
   })
 })
