@@ -1,3 +1,5 @@
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { afterAll, beforeAll, beforeEach, expect } from 'vitest'
 import { type ApiServer, hasKubernetes, startApiServer } from './api-server.js'
 import { localController, runModule } from './cases.js'
@@ -27,6 +29,14 @@ export function useApiServer(options?: Parameters<typeof startApiServer>[0]) {
   return {
     run,
     home: () => server.home,
+    /** Runs a module of the roles, and returns its result. */
+    call: async (module: string, args: object = {}, options = {}) =>
+      (await run(module, { kubectl: 'kubectl', ...args }, options)).fields,
+    async create(...items: object[]) {
+      const path = join(server.home, 'objects.json')
+      writeFileSync(path, JSON.stringify({ apiVersion: 'v1', kind: 'List', items }))
+      await server.kubectl('create', '--validate=false', '-f', path)
+    },
     kubectl: (...words: string[]) => server.kubectl(...words),
     get: async (object: string) =>
       JSON.parse(await server.kubectl('get', ...object.split(' '), '-o', 'json')),

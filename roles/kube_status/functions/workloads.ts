@@ -2,6 +2,7 @@ import { pure } from 'tsplay'
 import type { Results as VolumeResults } from 'tsplay/roles/kube_cluster/interface.js'
 import type { Variables } from 'tsplay/roles/kube_common/interface.js'
 import type { Results } from 'tsplay/roles/kube_plan/interface.js'
+import { shortened } from 'tsplay/roles/lib/cluster/table.js'
 import type { Hosts, HostVars } from 'tsplay/roles/lib/cluster/types.js'
 import { claimsOf } from 'tsplay/roles/lib/kubernetes/api/fields.js'
 import type { Pod } from 'tsplay/roles/lib/kubernetes/api/kinds.js'
@@ -76,10 +77,9 @@ export const kubeLostClaims = pure(
 const maxPods = 10
 
 /** Returns the lines about the pods that do not run after a repair. */
-export const kubeMissingPods = pure((items: Items): string[] => {
-  const pods = podsNotRunning(items ?? []).map(podText)
-  return [...pods.slice(0, maxPods), ...(pods.length > maxPods ? [`and ${pods.length - maxPods} more`] : [])]
-})
+export const kubeMissingPods = pure((items: Items): string[] =>
+  shortened(podsNotRunning(items ?? []).map(podText), maxPods),
+)
 
 /** Returns the hosts that remain after a restore, or after a dead or reinstalled node was removed. Other runs get none. */
 export const kubeRepairedCluster = pure(

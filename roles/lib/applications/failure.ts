@@ -1,11 +1,9 @@
-import { ModuleFailure, type ProbeHost } from 'tsplay'
+import { type ApplyHost, ModuleFailure } from 'tsplay'
 import { optionText, refusal, withCode } from 'tsplay/kit'
-
-const maxLines = 10
+import { shortened } from '../cluster/table.js'
 
 /** Shortens a list of workloads to what fits a screen. */
-export const firstLines = (lines: readonly string[]): string[] =>
-  lines.length > maxLines ? [...lines.slice(0, maxLines), `and ${lines.length - maxLines} more`] : [...lines]
+export const firstLines = (lines: readonly string[]): string[] => shortened(lines, 10)
 
 /** Builds the failure of a wait for workloads. */
 export const workloadFailure = (cause: string, lines: readonly string[]): ModuleFailure =>
@@ -24,7 +22,7 @@ export const interruption = (): ModuleFailure =>
   new ModuleFailure(['interrupted while it waited for workloads']).coded('interrupted')
 
 /** Returns a function that shows which workloads a task waits for, whenever they change. */
-export function waitReporter(host: ProbeHost): (workloads: readonly string[]) => void {
+export function waitReporter(host: ApplyHost): (workloads: readonly string[]) => void {
   let shown = ''
   return (workloads) => {
     const text = workloads.slice(0, 3).join(', ')

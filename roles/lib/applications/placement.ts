@@ -1,5 +1,6 @@
 import { claimsOf } from '../kubernetes/api/fields.js'
 import type { PersistentVolume, Pod, Term, Toleration } from '../kubernetes/api/kinds.js'
+import { selects } from '../kubernetes/selectors.js'
 import { meetsAffinity } from '../volumes/affinity.js'
 import { isOrdered, isReady, nodeOf, type Workloads } from './workloads.js'
 
@@ -83,7 +84,7 @@ export const suits = (
   { selector, affinity, tolerations }: Placement,
   { name, labels = {}, taints = [] }: Candidate,
 ): boolean =>
-  Object.entries(selector).every(([key, value]) => labels[key] === value) &&
+  selects({ matchLabels: selector }, labels) &&
   (affinity === null || meetsAffinity(affinity, { name, labels })) &&
   taints.every((taint) => isTolerated(taint, tolerations))
 

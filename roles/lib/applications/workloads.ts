@@ -1,4 +1,5 @@
 import { pullLimitText } from '../cluster/pulls.js'
+import { shortened } from '../cluster/table.js'
 import { conditionOf, hasEnded, isStatic, readinessOf } from '../kubernetes/api/fields.js'
 import type { Kinds, Metadata, Owner, Pod } from '../kubernetes/api/kinds.js'
 
@@ -109,9 +110,8 @@ const maxPods = 3
 
 /** Describes the pods of a workload that are not ready. */
 export function unreadyText(pods: readonly Pod[]): string {
-  const texts = pods
-    .slice(0, maxPods)
-    .map((pod) => `pod ${pod.metadata.name}${nodeOf(pod) && ` on ${nodeOf(pod)}`}: ${reasonOf(pod)}`)
-  const more = pods.length > maxPods ? [`and ${pods.length - maxPods} more`] : []
-  return [...texts, ...more].join('; ') || 'its controller has created no pod'
+  const texts = pods.map(
+    (pod) => `pod ${pod.metadata.name}${nodeOf(pod) && ` on ${nodeOf(pod)}`}: ${reasonOf(pod)}`,
+  )
+  return shortened(texts, maxPods).join('; ') || 'its controller has created no pod'
 }

@@ -8,3 +8,7 @@ export function alignColumns(rows: readonly (readonly string[])[]): string[] {
       .trimEnd(),
   )
 }
+
+/** Returns the first items of a list, and then a count of the others. */
+export const shortened = (items: readonly string[], limit: number): string[] =>
+  items.length > limit ? [...items.slice(0, limit), `and ${items.length - limit} more`] : [...items]

@@ -1,4 +1,5 @@
 import { commandLine, hostList } from 'tsplay/kit'
+import { shortened } from '../cluster/table.js'
 import { absentLines, durationText } from './absent.js'
 import { diagnosisLines, type Line, prose, stepLines, verbatim } from './diagnosis/text.js'
 import { backupOption, type Case, causes, type Diagnosis, hostsByText } from './diagnosis/types.js'
@@ -46,10 +47,7 @@ const firewallText = ({ firewall, firewall_table: table }: Reachable): string | 
 const maxProblems = 20
 
 const truncateProblems = (lines: readonly string[]): Line[] =>
-  [
-    ...lines.slice(0, maxProblems),
-    ...(lines.length > maxProblems ? [`and ${lines.length - maxProblems} more`] : []),
-  ].map((line) => prose(line, 2))
+  shortened(lines, maxProblems).map((line) => prose(line, 2))
 
 const advice = (text: string, command: Parameters<typeof commandLine>[0]): Line[] => [
   prose(`${text}:`),

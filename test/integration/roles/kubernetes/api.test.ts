@@ -1,5 +1,3 @@
-import { writeFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { expect, it, vi } from 'vitest'
 import { keyText } from '../../../../roles/lib/pki/pem.js'
 import { newKey } from '../../../../roles/lib/pki/sign.js'
@@ -10,16 +8,9 @@ vi.setConfig({ testTimeout: 120_000, hookTimeout: 120_000 })
 
 const api = useApiServer({ flags: { 'disable-admission-plugins': 'ServiceAccount' } })
 
-const call = async (module: string, args: object = {}, options = {}) =>
-  (await api.run(module, { kubectl: 'kubectl', ...args }, options)).fields
+const { call, create } = api
 
 const down = { kubectl: 'kubectl --server=https://127.0.0.1:1' }
-
-async function create(...items: object[]): Promise<void> {
-  const path = join(api.home(), 'objects.json')
-  writeFileSync(path, JSON.stringify({ apiVersion: 'v1', kind: 'List', items }))
-  await api.kubectl('create', '--validate=false', '-f', path)
-}
 
 const object = (kind: string, name: string, fields = {}, metadata = {}) => ({
   ...{ apiVersion: 'v1', kind, metadata: { name, ...metadata } },

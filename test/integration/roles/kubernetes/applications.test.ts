@@ -1,5 +1,3 @@
-import { writeFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { expect, it, vi } from 'vitest'
 import { shellNames } from '../../../lab/modules/shells.js'
 import { useApiServer } from '../../../support/kubernetes.js'
@@ -9,14 +7,7 @@ vi.setConfig({ testTimeout: 120_000, hookTimeout: 120_000 })
 // No controller runs, so no evicted pod is replaced.
 const api = useApiServer({ flags: { 'disable-admission-plugins': 'ServiceAccount' } })
 
-const call = async (module: string, args: object, options = {}) =>
-  (await api.run(module, { kubectl: 'kubectl', ...args }, options)).fields
-
-async function create(...items: object[]): Promise<void> {
-  const path = join(api.home(), 'objects.json')
-  writeFileSync(path, JSON.stringify({ apiVersion: 'v1', kind: 'List', items }))
-  await api.kubectl('create', '--validate=false', '-f', path)
-}
+const { call, create } = api
 
 /** Creates a Deployment in kube-system, with ready pods on one node. */
 async function deploy(name: string, replicas: number, nodeName: string, annotations = {}): Promise<void> {
