@@ -4,9 +4,11 @@ import { localController, runModule } from '../../support/cases.js'
 import { findModule } from '../../support/library.js'
 import { localHost } from '../../support/local-host.js'
 import { temporaryFolder } from '../../support/playbook.js'
+import { needsTools } from '../../support/tools.js'
 
 /** Runs modules on a host with these scripts in its PATH. The scripts run in the directory of `files`. */
 export function withPrograms(scripts: Record<string, string>, files: Record<string, string>, shell = 'dash') {
+  needsTools(shell)
   const programs = Object.entries(scripts).map(([name, body]) => [
     name,
     `#!/bin/sh\ncd "\${0%/*}" || exit\n${body}\n`,
