@@ -3,6 +3,7 @@ import { resolve } from 'node:path'
 import { defineConfig } from 'vitest/config'
 import { v8Flags } from './scripts/bundle/v8-flags.js'
 import { comparisons } from './test/differential/comparisons.js'
+import { LongFirst } from './test/order.js'
 import { isSlow } from './test/slow.js'
 
 /** Runs in tests leave no journal and no connection behind, and behave the same with or without Ansible. */
@@ -79,6 +80,7 @@ const testsIn = (...folders: string[]): string[] => folders.map((folder) => `tes
 
 export default defineConfig({
   test: {
+    sequence: { sequencer: LongFirst },
     projects: [
       {
         test: {

@@ -1,10 +1,11 @@
 import { defineModule, z } from 'tsplay'
 import { bool, seconds, text, textList } from 'tsplay/kit'
 import { expectationsOf } from 'tsplay/roles/lib/applications/availability.js'
+import { awaitControlPlane } from 'tsplay/roles/lib/applications/control-plane.js'
 import { interruption, waitReporter, workloadFailure } from 'tsplay/roles/lib/applications/failure.js'
 import { restoreSizes } from 'tsplay/roles/lib/applications/packaged.js'
 import { readSnapshot } from 'tsplay/roles/lib/applications/read.js'
-import { Vacating } from 'tsplay/roles/lib/applications/vacate.js'
+import { movesReplica, Vacating } from 'tsplay/roles/lib/applications/vacate.js'
 import { apiArgs, clientFor } from 'tsplay/roles/lib/kubernetes/api/module.js'
 import { nodeName } from 'tsplay/roles/lib/kubernetes/args.js'
 import { drainArgs } from 'tsplay/roles/lib/kubernetes/node-args.js'
@@ -29,6 +30,7 @@ export const kubeVacate = defineModule({
       ),
     batch: textList.default([]).describe('The other nodes that go down at the same time.'),
     has_target: bool.default(true).describe('Whether another node can take pods. Otherwise none is moved.'),
+    only_api: bool.default(false).describe('Whether the cluster has no other API server.'),
     removal: bool.default(false).describe('Whether the nodes leave the cluster.'),
     force: bool.default(false).describe('Go on if a replacement is not ready in time.'),
     distribution: text.default('k3s').describe('The distribution.'),
@@ -41,19 +43,16 @@ export const kubeVacate = defineModule({
   async apply(host, args) {
     const client = clientFor(host, args)
     const names = args.nodes.map(({ name }) => name)
-    const before = await poll(
-      host,
-      { wait_timeout: args.timeout, wait_sleep: 1 },
-      () => readSnapshot(client),
-      Boolean,
-    )
+    const nodes = args.has_target ? args.nodes : []
+    const read = () =>
+      poll(host, { wait_timeout: args.timeout, wait_sleep: 1 }, () => readSnapshot(client), Boolean)
+    const first = await read()
+    const hasWaited =
+      movesReplica(nodes, first) &&
+      (await awaitControlPlane(host, client, { isOnlyApi: args.only_api, limit: args.wait }))
+    const before = hasWaited ? await read() : first
     const expected = expectationsOf(before.workloads, names, args.removal)
-    const vacating = new Vacating(
-      client,
-      args.has_target ? args.nodes : [],
-      [...names, ...args.batch],
-      before,
-    )
+    const vacating = new Vacating(client, nodes, [...names, ...args.batch], before)
     const report = waitReporter(host)
     try {
       await vacating.doublePackaged(args.distribution)

@@ -5,6 +5,7 @@
     nodes: [{ name: <%= kube_node_name %>, drain: "<%= kube_turn_drains ? kube_drain_options : null %>" }]
     batch: <%= kube_batch_nodes %>
     has_target: <%= kubeHasTarget(kube_state, kube_batch_nodes) %>
+    only_api: <%= kube_api_servers.length === 1 %>
     force: <%= toBool(vars.cluster_force_drain ?? false) %>
     distribution: <%= kube_distribution %>
     wait: <%= cluster_workload_timeout %>

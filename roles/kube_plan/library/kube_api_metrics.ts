@@ -1,10 +1,6 @@
 import { z } from 'tsplay'
-import { outputLines } from 'tsplay/kit'
-import { onFailure } from 'tsplay/roles/lib/kubernetes/api/list.js'
+import { readMetrics } from 'tsplay/roles/lib/kubernetes/api/metrics.js'
 import { apiArgs, clientFor, defineReader } from 'tsplay/roles/lib/kubernetes/api/module.js'
-import { readPath } from 'tsplay/roles/lib/kubernetes/client.js'
-
-const wanted = /^(apiserver_requested_deprecated_apis|process_start_time_seconds)/
 
 export const kubeApiMetrics = defineReader({
   name: 'kube_api_metrics',
@@ -16,11 +12,5 @@ export const kubeApiMetrics = defineReader({
   },
   args: z.strictObject(apiArgs),
   canPrefetch: true,
-  async probe(host, args) {
-    const lines = await readPath(clientFor(host, args), '/metrics').then(
-      outputLines,
-      onFailure(() => []),
-    )
-    return { text: lines.filter((line) => wanted.test(line)).join('\n') }
-  },
+  probe: async (host, args) => ({ text: await readMetrics(clientFor(host, args)) }),
 })

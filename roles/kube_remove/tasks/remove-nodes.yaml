@@ -28,6 +28,7 @@
       kube_vacate:
         nodes: <%= kube_removal_drains.filter(node => !node.isStopped) %>
         batch: <%= kube_removal.leave.map(node => node.name) %>
+        only_api: <%= kube_api_servers.length === 1 %>
         removal: true
         force: <%= kube_passes_drain %>
         distribution: <%= kube_distribution %>

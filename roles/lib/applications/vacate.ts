@@ -36,6 +36,17 @@ const isRefused = (node: Vacated, pods: readonly Pod[]): boolean =>
     evictionOptions(node.drain),
   ).obstacles.length > 0
 
+/** Whether a pod leaves these nodes whose workload can stay available. */
+export const movesReplica = (nodes: readonly Vacated[], { workloads }: Snapshot): boolean =>
+  workloads.values().some(({ name, kind, pods }) => {
+    const ready = pods.filter(isReady)
+    const isPackaged = packaged.mayBePackaged(name)
+    const isLeft = (node: Vacated): boolean =>
+      (isPackaged || (node.drain !== null && ready.length > 1)) &&
+      ready.some((pod) => nodeOf(pod) === node.name)
+    return kind !== 'DaemonSet' && nodes.some(isLeft)
+  })
+
 /** Moves pods away from cordoned nodes until a drain can take the rest without an outage. */
 export class Vacating {
   readonly #nodes: ReadonlyMap<string, Vacated>

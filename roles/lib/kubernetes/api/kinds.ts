@@ -123,7 +123,7 @@ export interface Pod extends Item<'Pod'> {
 }
 
 export interface Lease extends Item<'Lease'> {
-  readonly spec?: { readonly renewTime?: string }
+  readonly spec?: { readonly acquireTime?: string; readonly renewTime?: string }
 }
 
 export interface ConfigMap extends Item<'ConfigMap'> {

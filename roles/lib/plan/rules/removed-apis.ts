@@ -1,5 +1,6 @@
 import { hostList } from 'tsplay/kit'
 import { minorOf, oldestFirst, type Release } from '../../cluster/releases.js'
+import { startTimeOf } from '../../kubernetes/api/metrics.js'
 import { changesOf, type Request } from '../../state/request.js'
 import type { Cluster } from '../cluster.js'
 
@@ -33,7 +34,7 @@ export function apiWarnings(cluster: Cluster, request: Request): string[] {
   const unread: string[] = []
   const witnesses = new Map<string, string[]>()
   for (const { host, text } of cluster.state.metrics ?? []) {
-    const start = Number(/^process_start_time_seconds (\S+)$/m.exec(text)?.[1])
+    const start = startTimeOf(text)
     const since = start
       ? `${new Date(start * 1000).toISOString().slice(0, 16).replace('T', ' ')} UTC`
       : 'its start'

@@ -1,3 +1,5 @@
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { expect, it, vi } from 'vitest'
 import { shellNames } from '../../../lab/modules/shells.js'
 import { useApiServer } from '../../../support/kubernetes.js'
@@ -73,6 +75,30 @@ it.each(shellNames)(
     )
   },
 )
+
+it('evicts no replica while the controller manager has no leader', async () => {
+  await deploy('led', 2, 'led')
+  const stamp = (seconds: number) => new Date(Date.now() + seconds * 1000).toISOString().replace('Z', '000Z')
+  const metadata = { name: 'kube-controller-manager', namespace: 'kube-system' }
+  await create({
+    apiVersion: 'coordination.k8s.io/v1',
+    kind: 'Lease',
+    metadata,
+    spec: { renewTime: stamp(-30) },
+  })
+  const ending = () => read('pods -l app=led', '{.items[*].metadata.deletionTimestamp}')
+  const kubectl = join(api.home(), 'logged')
+  writeFileSync(`${kubectl}.log`, '')
+  writeFileSync(kubectl, '#!/bin/sh\necho "$*" >>"$0.log"\nexec kubectl "$@"\n', { mode: 0o755 })
+  const vacated = call('kube_vacate', { nodes: [{ name: 'led', drain: {} }], kubectl }).catch(String)
+  await expect.poll(() => readFileSync(`${kubectl}.log`, 'utf8')).toMatch(/(\/leases.*\n.*){2}/)
+  expect(await ending()).toBe('')
+
+  await api.kubectl('-n', 'kube-system', 'delete', 'lease', metadata.name)
+  await expect.poll(ending).not.toBe('')
+  await api.kubectl('-n', 'kube-system', 'delete', 'pod', 'led-0', '--wait=false')
+  expect(await vacated).toMatchObject({ evicted: ['kube-system/led-1'] })
+})
 
 it('moves no pod of a node whose drain would be refused', async () => {
   await deploy('held', 2, 'held')

@@ -108,8 +108,9 @@ async function route(context: ServerContext, incoming: IncomingMessage): Promise
   if (/^\/(readyz|livez|healthz)/.test(pathname)) return checkHealth(context, pathname)
   if (pathname === '/version') return { status: 200, body: versionInfo() }
   if (!mayUseApi(user)) throw forbidden(`User "${user.name}" cannot ${incoming.method} path "${pathname}"`)
+  // No client needs time to watch again, so the stand-in reports an earlier start.
   if (pathname === '/metrics')
-    return { status: 200, body: `process_start_time_seconds ${performance.timeOrigin / 1000}\n` }
+    return { status: 200, body: `process_start_time_seconds ${performance.timeOrigin / 1000 - 90}\n` }
   if (pathname === '/apis/authentication.k8s.io/v1/tokenreviews') return reviewToken(context, body)
   return rest(context.store, incoming.method ?? 'GET', url, body)
 }
