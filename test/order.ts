@@ -2,16 +2,16 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node'
 
 /** The files that take several minutes, with the longest first. */
 const longFiles = [
-  'lab/clusters/recorded-plans',
   'e2e/transcripts',
   'lab/life/life',
-  'lab/clusters/losses',
   'lab/clusters/joins',
-  'lab/clusters/daily-uses',
   'lab/guards/guards',
   'lab/clusters/tokens',
   'lab/clusters/repairs',
+  'lab/clusters/losses',
   'lab/clusters/interruptions',
+  'lab/clusters/daily-uses',
+  'lab/clusters/recorded-plans',
   'lab/modules/cases',
   'lab/clusters/random',
 ]

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { appendFileSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { comparisons } from './differential/comparisons.js'
@@ -11,7 +11,7 @@ import { describeFailure, describeSlowest, type Results, readResults, type SkipR
 
 /**
  * `tsx test/run.ts TIER [ARGUMENT…]` runs the tests of a tier; CONTRIBUTING.md describes them. With TSPLAY_NO_SKIPS=1,
- * skipped tests fail. With TSPLAY_POSTPONE=FILE, the files that skip a test are not counted, and FILE lists them for another run.
+ * skipped tests fail. With TSPLAY_POSTPONE=FILE, the files that skip a test are not counted, and are appended to FILE for another run.
  * The last line is `N passed, N failed, N skipped`.
  */
 
@@ -118,7 +118,7 @@ async function runTier(stages: readonly Stage[]): Promise<void> {
   const skipped = results.flatMap((each) => each.skipped)
   const failures = results.flatMap((each) => each.failures)
   const postponed = results.flatMap((each) => each.postponed)
-  if (postponedList) writeFileSync(postponedList, postponed.map((path) => `${path}\n`).join(''))
+  if (postponedList) appendFileSync(postponedList, postponed.map((path) => `${path}\n`).join(''))
   if (postponed.length > 0) console.log(`\n${postponed.length} files skip tests, and are not counted.`)
   if (skipped.length > 0) console.log(`\nSkipped:\n${skipped.map((name) => `  ${name}`).join('\n')}`)
   // Print the failures last, because logs are often read from the end.

@@ -1,15 +1,7 @@
-import { lossCases, pairCases } from '../../real/losses/table.js'
+import { lossCases } from '../../real/losses/table.js'
 import { testLosses } from './losses.js'
 
 // The slow tests have the whole table.
-const names = [
-  'agent-reinstalled',
-  'agent-returned',
-  'first-reinstalled',
-  'first-replaced',
-  'two-reinstalled',
-  'pair-off-reinstalled',
-]
-const cases = { ...lossCases, ...pairCases }
+const names = ['agent-reinstalled', 'first-replaced', 'two-reinstalled']
 
-testLosses(Object.fromEntries(names.map((name) => [name, cases[name]!])))
+testLosses(Object.fromEntries(names.map((name) => [name, lossCases[name]!])))

@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, it } from 'vitest'
 import { Cluster } from '../../real/driver/cluster.js'
 import { planSteps } from '../../real/plans/steps.js'
+import { isSlow } from '../../slow.js'
 import { openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
 import { program } from '../program.js'
@@ -22,4 +23,11 @@ beforeAll(async () => {
 })
 afterAll(freshHosts)
 
-for (const [name, step] of Object.entries(planSteps)) it(name, () => step(cluster), 600_000)
+/** The plans that protect data. The slow tests compare all. */
+const dataSteps = {
+  create: () => cluster.play('apply'),
+  plansOfClusterInUse: planSteps.plansOfClusterInUse,
+}
+
+for (const [name, step] of Object.entries(isSlow ? planSteps : dataSteps))
+  it(name, async () => void (await step(cluster)), 600_000)
