@@ -38,6 +38,7 @@
   gather_facts: false
   tasks:
     - import_role: { name: kube_remove, tasks_from: query-nodes }
+      when: "!ansible_check_mode"
 
     - import_role: { name: kube_plan, tasks_from: members/show }
 

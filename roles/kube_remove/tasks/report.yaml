@@ -1,4 +1,5 @@
 - import_tasks: query-nodes.yaml
+  when: "!ansible_check_mode"
 
 - name: Show the nodes and the remaining steps
   kube_removal_report:
