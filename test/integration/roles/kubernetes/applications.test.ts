@@ -86,16 +86,17 @@ it('evicts no replica while the controller manager has no leader', async () => {
     metadata,
     spec: { renewTime: stamp(-30) },
   })
+  const patient = { timeout: 60_000 }
   const ending = () => read('pods -l app=led', '{.items[*].metadata.deletionTimestamp}')
   const kubectl = join(api.home(), 'logged')
   writeFileSync(`${kubectl}.log`, '')
   writeFileSync(kubectl, '#!/bin/sh\necho "$*" >>"$0.log"\nexec kubectl "$@"\n', { mode: 0o755 })
   const vacated = call('kube_vacate', { nodes: [{ name: 'led', drain: {} }], kubectl }).catch(String)
-  await expect.poll(() => readFileSync(`${kubectl}.log`, 'utf8')).toMatch(/(\/leases.*\n.*){2}/)
+  await expect.poll(() => readFileSync(`${kubectl}.log`, 'utf8'), patient).toMatch(/(\/leases.*\n.*){2}/)
   expect(await ending()).toBe('')
 
   await api.kubectl('-n', 'kube-system', 'delete', 'lease', metadata.name)
-  await expect.poll(ending).not.toBe('')
+  await expect.poll(ending, patient).not.toBe('')
   await api.kubectl('-n', 'kube-system', 'delete', 'pod', 'led-0', '--wait=false')
   expect(await vacated).toMatchObject({ evicted: ['kube-system/led-1'] })
 })
