@@ -15,7 +15,7 @@ const reconnectSeconds = 75
 /** A new leader needs this long to fill its caches, and a working one renews its Lease more often. */
 const leaderSeconds = 5
 
-/** A Lease that nobody has renewed for this long has no successor on the way. */
+/** If a Lease was not renewed for this long, leader election is off or broken, and waiting does not help. */
 const abandonedSeconds = 600
 
 export interface ControlPlane {
