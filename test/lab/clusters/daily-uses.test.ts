@@ -3,7 +3,7 @@ import { rebuild, rejoinServers, resetNodes, scaledPool } from '../../real/share
 import { isSlow } from '../../slow.js'
 import { noTimeout, withCluster } from './random.js'
 
-const steps = [scaledPool, resetNodes, ...(isSlow ? [rejoinServers, rebuild] : [])]
+const steps = [scaledPool, resetNodes, ...(isSlow ? [rejoinServers] : []), rebuild]
 
 it(
   `runs the daily uses ${steps.map(({ name }) => name).join(', ')}`,
