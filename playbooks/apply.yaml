@@ -16,7 +16,8 @@
     force: { type: bool, flag: force-changes, description: 'continue after a slow drain or with a weakened etcd; with kubeadm, also drop edits of the static pods' }
     discard_settings: { from: parts/options.yaml }
     discard_snapshots: { from: parts/options.yaml }
-    discard_volumes: { from: parts/options.yaml, description: accept the loss of the volumes on nodes that leave or were reinstalled }
+    discard_volumes: { from: parts/options.yaml, description: 'move no volume, and accept the loss of those on nodes that leave or were reinstalled' }
+    discard_claims: { from: parts/options.yaml }
     discard_data: { type: bool, description: 'also delete the namespaces, volumes, PVCs and CRDs that you removed from the inventory' }
     discard_sources: { type: list, description: 'delete these removed charts or manifests with their data and all objects of their CRDs' }
     rerun_jobs: { from: parts/options.yaml }

@@ -1,8 +1,7 @@
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - description: |
     Copies a backup of the cluster to this machine.
-    It has a snapshot, the token and the configuration.
-    It does not include volume data.
+    It has a snapshot, the token, the configuration, and the volumes of local-path, whose pods pause for a moment.
     Only you can read the directory, BACKUP_DIR/CLUSTER/TIME. tsplay restore DIRECTORY restores it.
   tsplay_version: 0.10.0-dev
   listed: { Back up and restore: 30 }
@@ -13,6 +12,7 @@
     backup_dir: { from: parts/options.yaml }
     keep: { type: int, flag: keep-backups, if_mistaken: 0, description: how many backups of this cluster to keep (all) }
     with_tls: { type: bool, flag: no-tls, description: 'with k3s, omit the certificate files; the snapshot still has the CAs' }
+    with_volumes: { type: bool, flag: no-volumes, description: leave out the data of all volumes }
     sqlite: { type: str, value: stop, choices: [stop, refuse], description: 'stop k3s while SQLite is copied, if the server lacks sqlite3 and Python' }
     defragment: { type: bool, description: 'first free the unused space of etcd, and clear its space alarm' }
   possible_values:
@@ -37,10 +37,6 @@
       when: kube_runs_etcd
 
 - import_playbook: parts/<%= kube_distribution %>/backup.yaml
+  vars: { kube_adds_volumes: true }
 
-- name: List the data that the backup leaves out
-  hosts: <%= server_group %>
-  become: true
-  gather_facts: false
-  tasks:
-    - import_role: { name: kube_cluster, tasks_from: volumes/backup }
+- import_playbook: parts/shared/volume-backup.yaml

@@ -10,6 +10,7 @@
     discard_settings: { from: parts/options.yaml }
     discard_snapshots: { from: parts/options.yaml }
     discard_volumes: { from: parts/options.yaml, description: let a reinstalled host replace a node that had volumes }
+    discard_claims: { from: parts/options.yaml }
     discard_data: { type: bool, description: accept the loss of your objects with a disabled component of k3s }
     cluster_force_drain: { from: parts/options.yaml }
     cluster_workload_timeout: { from: parts/options.yaml }

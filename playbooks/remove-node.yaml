@@ -11,7 +11,8 @@
     cluster_force_drain: { from: parts/options.yaml }
     cluster_workload_timeout: { from: parts/options.yaml }
     force: { type: bool, flag: force-removal, description: 'continue if the drain fails, if an etcd member leaves while another is down, or if the host of a working node is unreachable' }
-    discard_volumes: { from: parts/options.yaml, description: accept the loss of the volumes on the nodes }
+    discard_volumes: { from: parts/options.yaml }
+    discard_claims: { from: parts/options.yaml }
     cluster_skip_unreachable: { from: parts/options.yaml }
   plan: ask
   possible_values:

@@ -15,6 +15,7 @@
     cluster_workload_timeout: { from: parts/options.yaml }
     force: { type: bool, flag: force-removal, description: 'also continue if the host of a working node is unreachable' }
     discard_volumes: { from: parts/options.yaml }
+    discard_claims: { from: parts/options.yaml }
     cluster_skip_unreachable: { from: parts/options.yaml }
   plan: ask
   possible_values:

@@ -15,7 +15,8 @@
     force: { type: bool, flag: force-reset, description: 'also reset hosts that the remaining nodes need, or that belong to another cluster; with names, as --force-removal of remove-node' }
     cluster_force_drain: { from: parts/options.yaml }
     cluster_workload_timeout: { from: parts/options.yaml }
-    discard_volumes: { from: parts/options.yaml, description: accept the loss of the volumes on the named nodes }
+    discard_volumes: { from: parts/options.yaml }
+    discard_claims: { from: parts/options.yaml }
     discard_snapshots: { from: parts/options.yaml }
     cluster_skip_unreachable: { from: parts/options.yaml }
   # Not `confirm`: a play asks for the name, so that the question also comes when the file runs as a playbook.

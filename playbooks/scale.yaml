@@ -18,6 +18,7 @@
     discard_settings: { from: parts/options.yaml }
     discard_snapshots: { from: parts/options.yaml }
     discard_volumes: { from: parts/options.yaml }
+    discard_claims: { from: parts/options.yaml }
     cluster_skip_unreachable: { from: parts/options.yaml }
   plan: ask
   possible_values:

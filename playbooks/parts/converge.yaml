@@ -29,6 +29,9 @@
 - name: Leave out unreachable agents, with --skip-unreachable
   import_playbook: shared/skip.yaml
 
+- name: Finish or undo the moves of volumes that were interrupted
+  import_playbook: shared/moves.yaml
+
 # chooseMembers in roles/lib/membership/members.ts decides.
 - name: Choose the hosts that join and leave, and plan the first removals
   import_playbook: shared/members.yaml
@@ -55,6 +58,10 @@
 - name: Set up the virtual address of the API
   import_playbook: shared/api-vip.yaml
   when: kube_operation.changes === 'all'
+
+- name: Keep pods from starting on the missing volumes of joining hosts
+  import_playbook: shared/missing-volumes.yaml
+  when: "['all', 'joins'].includes(kube_operation.changes)"
 
 - name: Create, join, restart and upgrade the nodes
   import_playbook: <%= kube_distribution %>/nodes.yaml

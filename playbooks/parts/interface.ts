@@ -5,6 +5,8 @@ export interface Params {
   kube_refuses?: 'all' | 'servers' | 'none'
   /** What reset.yaml does: it resets the `cluster` or `nodes`, and may `rebuild` the one, or `rejoin` the others. */
   kube_reset_kind: 'cluster' | 'rebuild' | 'nodes' | 'rejoin'
+  /** What restore.yaml restores. */
+  kube_restore_kind: 'cluster' | 'volumes'
   /** Whether the run must include all servers. Default: true. */
   k3s_needs_all_servers?: boolean
   /** Whether the run follows a channel of k3s to a new minor version. Default: false. */

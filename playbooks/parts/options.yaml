@@ -8,7 +8,8 @@
     batch: { type: amount, description: 'how many agents restart at once, such as 3 or 25% (cluster_agents_at_once)' }
     discard_settings: { type: bool, description: accept the loss of node settings that tsplay did not write }
     discard_snapshots: { type: bool, description: let k3s prune the snapshots of another cluster in its S3 folder }
-    discard_volumes: { type: bool, description: accept the loss of the volumes on the nodes that leave }
+    discard_volumes: { type: bool, description: 'move no volume, and accept the loss of those on the nodes that leave' }
+    discard_claims: { type: list, flag: discard-volume, value: NAMESPACE/PVC, description: accept the loss of only these volumes }
     rerun_jobs: { type: list, description: 'run these finished Jobs of manifests again, each as NAMESPACE/NAME' }
     backup_dir: { type: path, value: DIR, description: directory for backups (backups/ next to the inventory) }
     kubeconfig: { type: path, description: also add the cluster to this kubeconfig }

@@ -112,6 +112,9 @@ export interface Inputs {
 }
 
 export interface Variables {
+  kube_successor_hosts: Hosts
+  kube_discards: { discardVolumes: boolean; discardClaims: readonly string[] }
+  kube_volume_access: { distribution: string; wait: number; kubectl: string; timeout: number }
   kube_api_names: readonly string[]
   kube_reset_report: { found: string[]; remaining: string[] }
   kube_unread_servers: Hosts

@@ -30,6 +30,7 @@ export interface Variables {
     service_public_key: Text
     advice: string
   }
+  kube_backups_dir: string
   kube_balancers: readonly string[]
   kube_cgroup_driver: string
   kube_checked_nodes: Hosts

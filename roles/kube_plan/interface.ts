@@ -4,6 +4,7 @@ import type { Plan } from 'tsplay/roles/lib/plan/plan.js'
 import type { Extras, Recorded, Summary } from 'tsplay/roles/lib/plan/summary.js'
 import type { Turn } from 'tsplay/roles/lib/plan/turns.js'
 import type { Phase, Request } from 'tsplay/roles/lib/state/request.js'
+import type { MovePlan } from 'tsplay/roles/lib/volumes/move/plan.js'
 
 /** What a command asks of playbooks/parts/converge.yaml. */
 export interface Operation {
@@ -48,6 +49,7 @@ export interface Results {
   kube_pools: Pick<Membership, 'spare' | 'kept'>
   kube_spare_record: { json?: string | null }
   kube_leaving_record: { json?: string | null }
+  kube_volume_moves: { plan?: MovePlan }
   /** The latest plan. Null after a new survey. */
   kube_plan: (Plan & { time: number }) | null
   /** The objects and warnings that the plan shows beside its steps. */

@@ -12,6 +12,7 @@ export {
   stat,
   statSync,
 } from '../disk.js'
+export { createLimit } from '../engine/limits.js'
 export { didYouMean, editDistance } from '../errors.js'
 export {
   cidrContains,
@@ -47,7 +48,14 @@ export { httpGet } from '../modules/kit/http-get.js'
 export { independentReads } from '../modules/kit/independent-reads.js'
 export type { Completed, ResultFields } from '../modules/kit/module.js'
 export { HostError } from '../modules/kit/module.js'
-export { mustRun, outputFields, outputLines, outputText, readJson } from '../modules/kit/outcome.js'
+export {
+  mustRun,
+  outputFields,
+  outputLines,
+  outputText,
+  readJson,
+  scriptFailure,
+} from '../modules/kit/outcome.js'
 export {
   bool,
   int,

@@ -1,4 +1,4 @@
-import type { Readable } from 'node:stream'
+import type { Readable, Writable } from 'node:stream'
 import type { Secret } from '../secrets/secret.js'
 
 /** The supported privilege escalation programs. See session/become.ts for their command lines. */
@@ -114,6 +114,12 @@ export type Outcome =
   | { readonly kind: 'aborted' }
   | { readonly kind: 'lost'; readonly sent: boolean; readonly reason: string }
 
+/** The ends of a streaming script on the controller. The caller ends `output`. Without it, stdout is in the outcome. */
+export interface Pipes {
+  readonly input?: Readable
+  readonly output?: Writable
+}
+
 export interface RunOptions {
   readonly become?: Become | undefined
   /** The originating host of a delegated task. Tasks from different hosts may run concurrently. */
@@ -151,6 +157,11 @@ export interface Connection {
    * @throws the same errors as `run`, or an error from the content stream
    */
   upload(content: Readable | Buffer, path: string, options?: RunOptions): Promise<Outcome>
+  /**
+   * Runs a script on a dedicated channel, with bounded memory and without a time limit. It is aborted if `output` closes.
+   * @throws the same errors as `run`, or an error from `input`
+   */
+  stream?(script: Script, pipes: Pipes, options?: RunOptions): Promise<Outcome>
   close(): Promise<void>
   /** Releases the connection, keeping it open for the next run if possible. */
   leave?(): Promise<void>

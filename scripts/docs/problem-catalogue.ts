@@ -47,7 +47,7 @@ export const consentCodes: Catalogue = {
     'A workload is not back after a drain or a reboot.',
     'Correct the cause, or raise `--workload-wait`.',
   ],
-  'volume-loss': ['Volumes would be lost.', 'Move them, or add `--discard-volumes`.'],
+  'volume-loss': ['Volumes cannot move, and would be lost.', 'Correct the cause, or add `--discard-volume`.'],
 }
 
 /** The other refusals and failures, and the findings and causes of `status`. */
@@ -192,6 +192,18 @@ export const problemCodes: Catalogue = {
   'version-skew': [
     'The version is a downgrade, or too far from another.',
     'Upgrade in steps, servers first.',
+  ],
+  'volume-backup': [
+    'A backup lacks a volume. Its datastore is usable.',
+    'Correct the cause, or exclude the volume.',
+  ],
+  'volume-move': [
+    'A volume has not moved, or its pod is not ready.',
+    'Correct the cause, and repeat the command.',
+  ],
+  'volume-restore': [
+    'A volume was not restored, or two nodes have it.',
+    'Correct the cause, and use `--volumes`.',
   ],
   'wrong-node': ['A name matches no single node that can be changed.', 'Use a name that `status` shows.'],
   'wrong-option': ['An option is missing or invalid.', 'See `--help` of the command.'],

@@ -75,7 +75,7 @@ const includesOf = oncePerFile((file): (Use & { readonly tasks: string })[] =>
 
 /** The directories of roles/lib, lowest first. Each imports only earlier ones. */
 const subjects = [
-  ...['kubernetes', 'cluster', 'address', 'ownership', 'volumes', 'applications', 'backup', 'inventory'],
+  ...['kubernetes', 'cluster', 'address', 'ownership', 'applications', 'volumes', 'backup', 'inventory'],
   ...['state', 'node', 'plan', 'host', 'pki', 'access', 'membership', 'objects', 'status', 'k3s', 'kubeadm'],
 ]
 

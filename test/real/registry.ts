@@ -91,6 +91,10 @@ export const registry = {
     'a request each second through Traefik during reboot, patch, upgrade, rejoin, replace and scale; the site at `api_vip`; a killed drain; workloads that crash',
     'the pods of operators, and batches of several agents, except in unit tests',
   ),
+  'k3s-volumes': k3s(
+    'a StatefulSet under writes moves in scale, replace and rejoin, with kills, power cuts, a full target and a missing image; 20 backups of a busy SQLite; its restore after a reinstalled worker, a lost one, and the loss of all machines',
+    'several servers; a pause with cgroup v2, except outside a cluster',
+  ),
   'k3s-random': k3s('seeded operations and faults on three servers, compared with a model'),
   'k3s-backups': k3s(
     'a SQLite database of 300 MB under constant writes, with `sqlite3` and with Python; scheduled and copied backups; a full disk; the schedule after a move to etcd',
@@ -127,7 +131,7 @@ export const registry = {
   ),
 
   'kubeadm-daily': kubeadm(
-    '**in CI:** check mode, create, verify, packets through ufw, users, wrong backups, the default backup, an ignored NetworkPolicy, an agent that downloads from an HTTPS server and a registry, requests during a reboot, scale with a PodDisruptionBudget, a plan while the API server restarts, reset',
+    '**in CI:** check mode, create, verify, packets through ufw, users, wrong backups, the default backup, an ignored NetworkPolicy, an agent that downloads from an HTTPS server and a registry, requests during a reboot, scale with a PodDisruptionBudget and a volume, a plan while the API server restarts, reset',
     'dl.k8s.io and registry.k8s.io themselves',
   ),
   'kubeadm-single': kubeadm(
@@ -198,6 +202,10 @@ export const registry = {
   'kubeadm-applications': kubeadm(
     'a request each second during a reboot; a StatefulSet; workloads that crash',
     'several servers',
+  ),
+  'kubeadm-volumes': kubeadm(
+    'the restore of a volume of the type `hostPath`, after a reinstalled worker and after the loss of all machines',
+    'the provisioner itself',
   ),
   'kubeadm-random': kubeadm('seeded operations and faults, compared with a model', 'three servers'),
   'kubeadm-schedule': kubeadm('scheduled backups: the timer, the retention, restores', 'several servers'),

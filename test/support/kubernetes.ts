@@ -29,6 +29,7 @@ export function useApiServer(options?: Parameters<typeof startApiServer>[0]) {
   return {
     run,
     home: () => server.home,
+    env: () => server.env,
     /** Runs a module of the roles, and returns its result. */
     call: async (module: string, args: object = {}, options = {}) =>
       (await run(module, { kubectl: 'kubectl', ...args }, options)).fields,

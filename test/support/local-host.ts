@@ -5,7 +5,9 @@ import { join } from 'node:path'
 import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import { type ApplyHost, type Completed, HostError, ModuleFailure } from '../../runner/modules/kit/module.js'
+import { localRemote } from '../../runner/transport/session/local.js'
 import { renderScript } from '../../runner/transport/session/script.js'
+import { streamScript } from '../../runner/transport/session/stream.js'
 import type { Script } from '../../runner/transport/transport.js'
 
 /** A fake host that runs scripts in a local shell. */
@@ -30,6 +32,16 @@ export function localHost(argv: readonly string[], environment: NodeJS.ProcessEn
       const completed = await run(script)
       if (completed.code === 0) return completed
       throw new ModuleFailure(completed.stderr.toString() || `exit code ${completed.code}`)
+    },
+    async stream(script, pipes) {
+      const outcome = await streamScript(
+        localRemote(),
+        { ...script, environment: environment as Record<string, string> },
+        pipes,
+        {},
+      )
+      if (outcome.kind !== 'exited') throw new HostError(outcome.kind, outcome.kind)
+      return outcome
     },
     async cleanUp(script) {
       await run(script)

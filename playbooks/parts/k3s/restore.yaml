@@ -27,6 +27,8 @@
     - include_role: { name: k3s_restore, tasks_from: stop-service.yaml }
       when: facts.k3s.role !== null
 
+- import_playbook: ../restore/hold.yaml
+
 - name: Stop the servers
   vars: { kube_phase: restore-stop, tsplay_topic: step }
   hosts: <%= k3s_remaining_servers %>

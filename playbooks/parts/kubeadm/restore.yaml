@@ -56,6 +56,8 @@
   tasks:
     - include_role: { name: kubeadm_backup, tasks_from: restore/stop }
 
+- import_playbook: ../restore/hold.yaml
+
 - name: Restore the etcd hosts
   hosts: <%= kubeadm_etcd_hosts %>
   become: true

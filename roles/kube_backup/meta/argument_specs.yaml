@@ -7,3 +7,5 @@ argument_specs:
       cluster_backup_command: { type: str, context: { place: servers }, description: 'A shell command that copies each scheduled backup elsewhere. It runs as root on the server, with the directory of the backup as $1. Not for k3s with etcd.' }
       cluster_backup_credentials: { type: dict, no_log: true, context: { place: servers }, description: 'Secret environment variables of cluster_backup_command.' }
       cluster_backup_command_timeout: { type: int, context: { place: servers }, description: 'Time limit of cluster_backup_command, in seconds. Default: 1800.' }
+      cluster_backup_exclude: { type: list, elements: str, context: { place: servers }, description: 'The volumes that `tsplay backup` leaves out, as patterns of NAMESPACE/PVC, such as `media/*`.' }
+      cluster_backup_pause: { type: int, context: { place: servers }, description: 'How long `tsplay backup` may pause the pods of a volume, in seconds. A liveness probe can shorten that. Default: 10.' }

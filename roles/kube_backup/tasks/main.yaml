@@ -6,17 +6,8 @@
   script: publish.sh <%= quote(kube_backup.staging_dir) %> <%= quote(kube_backup.name) %>
   register: kube_backup_name
 
-- name: Choose the backups to delete
-  kube_expired_backups:
-    directory: <%= dirname(kube_backup.staging_dir) %>
-    newest: <%= kube_backup_name.stdout %>
-    identity: <%= kube_backup.identity %>
-    keep: <%= keep %>
-  register: kube_backups
+- name: Note the new backup
+  set_fact: { kube_new_backup: { directory: <%= dirname(kube_backup.staging_dir) %>, name: <%= kube_backup_name.stdout %>, identity: <%= kube_backup.identity %> } }
 
-- name: Delete old and incomplete backups
-  file: { path: '<%= dirname(kube_backup.staging_dir) %>/<%= item %>', state: absent }
-  loop: <%= kube_backups.expired %>
-
-- name: Show where the backup is
-  debug: { msg: <%= kube_backups.report %> }
+- import_tasks: prune.yaml
+  when: vars.kube_adds_volumes !== true

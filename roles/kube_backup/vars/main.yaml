@@ -1,1 +1,1 @@
-kube_backups_dir: <%= kubeControllerPath(vars.backup_dir ?? inventory_dir + '/backups') %>/<%= cluster_context %>
+kube_restored_backup: "<%= typeof vars.backup === 'string' ? kubeOptionPath(vars.backup, vars.inventory_dir) : null %>"

@@ -1,25 +1,17 @@
 import { ModuleFailure, z } from 'tsplay'
-import { refusal } from 'tsplay/kit'
-import { readinessOf } from 'tsplay/roles/lib/kubernetes/api/fields.js'
-import type { Node } from 'tsplay/roles/lib/kubernetes/api/kinds.js'
+import { path, refusal } from 'tsplay/kit'
+import { withBackups } from 'tsplay/roles/lib/backup/volumes/newest.js'
 import { list, onFailure } from 'tsplay/roles/lib/kubernetes/api/list.js'
 import { apiArgs, clientFor, concurrent, defineReader } from 'tsplay/roles/lib/kubernetes/api/module.js'
 import { getKind } from 'tsplay/roles/lib/kubernetes/client.js'
-import { isLonghorn, type Replica, type StorageNode, volumesOf } from 'tsplay/roles/lib/volumes/volumes.js'
-
-const nodeFields = [
-  'metadata.creationTimestamp',
-  'metadata.labels',
-  'spec.unschedulable',
-  'status.conditions',
-]
-
-const storageNodeOf = (node: Node): StorageNode => ({
-  name: node.metadata.name,
-  created: node.metadata.creationTimestamp ?? '',
-  usable: readinessOf(node) === 'True' && !node.spec?.unschedulable,
-  labels: node.metadata.labels ?? {},
-})
+import { settledVolumes } from 'tsplay/roles/lib/volumes/record.js'
+import {
+  isLonghorn,
+  type Replica,
+  storageNodeFields,
+  storageNodeOf,
+  volumesOf,
+} from 'tsplay/roles/lib/volumes/volumes.js'
 
 export const kubeVolumes = defineReader({
   name: 'kube_volumes',
@@ -29,14 +21,19 @@ export const kubeVolumes = defineReader({
       'Runs on a server. Returns `volumes`, and if there are any, `nodes`: the names of all nodes. Fails if they cannot be read. Changes nothing.',
     examples: ['- kube_volumes: { kubectl: <%= kube_kubectl %> }\n  register: found'],
   },
-  args: z.strictObject(apiArgs),
+  args: z.strictObject({
+    backups: path
+      .optional()
+      .describe('The directory of the backups on the controller. Each volume gets the newest that has it.'),
+    ...apiArgs,
+  }),
   async probe(host, args) {
     const client = concurrent(clientFor(host, args))
     const fail = onFailure((cause) => {
       throw new ModuleFailure(`the volumes of the cluster cannot be read: ${cause}`)
     })
     const [volumes, replicas] = await Promise.all([
-      list(client, 'persistentvolumes'),
+      list(client, 'persistentvolumes').then(settledVolumes),
       // A volume of Longhorn may have no PV. kubectl finds the version in which its replicas are served.
       getKind<Replica>(client, ['replicas.longhorn.io', '--all-namespaces']),
     ]).catch(fail)
@@ -48,7 +45,11 @@ export const kubeVolumes = defineReader({
           lines: ['kubectl get replicas.longhorn.io -A'],
         }),
       ).coded('unknown-volumes')
-    const nodes = (await list(client, 'nodes', { fields: nodeFields }).catch(fail)).map(storageNodeOf)
-    return { volumes: volumesOf(volumes, replicas ?? [], nodes), nodes: nodes.map(({ name }) => name) }
+    const nodes = (await list(client, 'nodes', { fields: storageNodeFields }).catch(fail)).map(storageNodeOf)
+    const found = volumesOf(volumes, replicas ?? [], nodes)
+    return {
+      volumes: args.backups ? withBackups(found, volumes, args.backups) : found,
+      nodes: nodes.map(({ name }) => name),
+    }
   },
 })

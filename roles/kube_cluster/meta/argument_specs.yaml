@@ -10,3 +10,4 @@ argument_specs:
     short_description: Reads the volumes of a cluster, and the nodes that have their data. Changes nothing.
     options:
       discard_volumes: { type: bool, description: 'Remove or replace a node although its volumes are lost. Default: false.' }
+      discard_claims: { type: list, description: 'The same for these volumes, each as NAMESPACE/PVC.' }

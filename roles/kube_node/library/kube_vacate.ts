@@ -2,7 +2,7 @@ import { defineModule, z } from 'tsplay'
 import { bool, seconds, text, textList } from 'tsplay/kit'
 import { expectationsOf } from 'tsplay/roles/lib/applications/availability.js'
 import { awaitControlPlane } from 'tsplay/roles/lib/applications/control-plane.js'
-import { interruption, waitReporter, workloadFailure } from 'tsplay/roles/lib/applications/failure.js'
+import { pollOrStop, waitReporter, workloadFailure } from 'tsplay/roles/lib/applications/failure.js'
 import { restoreSizes } from 'tsplay/roles/lib/applications/packaged.js'
 import { readSnapshot } from 'tsplay/roles/lib/applications/read.js'
 import { movesReplica, Vacating } from 'tsplay/roles/lib/applications/vacate.js'
@@ -61,10 +61,9 @@ export const kubeVacate = defineModule({
         const { length: evictions } = vacating.evicted
         const isOver = (left: ReadonlyMap<string, string>): boolean => {
           report([...left.keys()])
-          return left.size === 0 || vacating.evicted.length > evictions || host.isInterrupted?.() === true
+          return left.size === 0 || vacating.evicted.length > evictions
         }
-        waiting = await poll(host, { wait_timeout: args.wait, wait_sleep: 1 }, () => vacating.next(), isOver)
-        if (host.isInterrupted?.()) throw interruption()
+        waiting = await pollOrStop(host, args.wait, () => vacating.next(), isOver)
         if (isOver(waiting)) continue
         if (args.force) break
         throw workloadFailure(

@@ -48,6 +48,19 @@ export const kubeBatches = pure((phase: PhaseName, hosts: Hosts, hostvars: Plann
     .map(({ turns }) => turns.map(({ host }) => host)),
 )
 
+/** Returns the hosts that the latest plan joins to a running cluster. */
+export const kubePlannedJoins = pure((hosts: Hosts, hostvars: Planned): string[] => {
+  const plan = latestPlan(hosts, hostvars)
+  return plan.answers ? kubeJoinsOf([plan]) : []
+})
+
+/** Returns the hosts that these plans join. */
+export const kubeJoinsOf = pure((plans: readonly (Registered | null)[]): string[] =>
+  plans
+    .flatMap((plan) => plan?.batches ?? [])
+    .flatMap(({ turns }) => turns.flatMap(({ action, host }) => (action === 'join' ? host : []))),
+)
+
 /** Returns the turn of a host in a phase, or null. */
 export const kubeTurn = pure(
   (plan: Registered | null | undefined, phase: PhaseName, host: string): Turn | null => {

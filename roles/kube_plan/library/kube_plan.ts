@@ -1,5 +1,5 @@
 import { defineControl, ModuleFailure, z } from 'tsplay'
-import { bool } from 'tsplay/kit'
+import { bool, nameList } from 'tsplay/kit'
 import { clusterArguments, typed } from 'tsplay/roles/lib/plan/arguments.js'
 import { planOf } from 'tsplay/roles/lib/plan/plan.js'
 import { now } from 'tsplay/roles/lib/plan/record.js'
@@ -22,11 +22,13 @@ export const kubePlan = defineControl({
     request: typed<Request>('The changes, by phase: see `Request` in lib/state/request.ts.'),
     absent: typed<State['absent']>('The agents that do not answer.').optional(),
     volumes: typed<State['volumes']>('The volumes of the cluster.').optional(),
+    moves: typed<State['moves']>('The moves of volumes, from `kube_volume_plan`.').optional(),
     silenced: typed<State['silenced']>('The nodes that have stopped reporting.').optional(),
     pods: typed<State['pods']>('The pods that hold up a drain.').optional(),
     workloads: typed<State['workloads']>('Where the workloads run.').optional(),
     metrics: typed<State['metrics']>('The metrics of the API servers.').optional(),
     discard_volumes: bool.default(false).describe('Accept the loss of volumes.'),
+    discard_claims: nameList.default([]).describe('Accept the loss of these volumes.'),
     force_drain: bool.default(false).describe('Continue after a failed drain.'),
     approved: typed<readonly { data?: Partial<Summary> }[]>(
       'The summaries that `tsplay apply` has shown.',
@@ -45,11 +47,13 @@ export const kubePlan = defineControl({
     request,
     absent,
     volumes,
+    moves,
     silenced,
     pods,
     workloads,
     metrics,
     discard_volumes: discardVolumes,
+    discard_claims: discardClaims,
     force_drain: forceDrain,
     approved,
     stage,
@@ -58,12 +62,14 @@ export const kubePlan = defineControl({
       ...state,
       absent,
       volumes,
+      moves,
       silenced,
       ...(stage === 'check' ? { pods: [], metrics: [] } : { pods, workloads, metrics }),
     }
     const plan = planOf(spec, known, {
       ...request,
       discardVolumes,
+      discardClaims,
       forceDrain,
       approved: approved?.flatMap(({ data }) => data?.steps ?? []),
     })

@@ -31,11 +31,15 @@ export const kubeOtherNodes = pure(
   },
 )
 
-/** Describes the volumes that a wipe deletes from a host, or returns null if there are none. */
-export const kubeDeletedVolumes = pure((directories: readonly string[]): Text => {
-  const claims = deletedClaims(directories)
-  return claims.length === 0 ? null : `deletes the volumes ${claims.join(', ')}`
-})
+/** Describes the volumes that a wipe deletes from a host, or returns null if there are none. @param moving the PVs that leave it before */
+export const kubeDeletedVolumes = pure(
+  (directories: readonly string[], moving: readonly string[] = []): Text => {
+    const claims = deletedClaims(
+      directories.filter((line) => !moving.some((name) => line.includes(`/${name}_`))),
+    )
+    return claims.length === 0 ? null : `deletes the volumes ${claims.join(', ')}`
+  },
+)
 
 type Scanned = HostVars<Partial<Pick<Results, 'kube_volume_directories'>>>
 

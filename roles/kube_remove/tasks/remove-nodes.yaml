@@ -24,6 +24,26 @@
       run_once: true
       when: kube_removal_cordons.own.length > 0
 
+    # This comes before any eviction, because a pod with a volume can start nowhere else.
+    - name: Move the volumes
+      kube_volume_move: "<%= { ...kube_volume_access, ...kube_moving } %>"
+      vars:
+        kube_moving:
+          sites: <%= kubeSites(kube_spec, kube_state, kube_successor_hosts) %>
+          leaving: <%= kube_removal.leave.map(node => node.name) %>
+          nodes: <%= kube_removal_drains %>
+          discards: <%= kube_discards %>
+          force: <%= kube_passes_drain %>
+      delegate_to: <%= kube_removal.api_host %>
+      run_once: true
+      when: "!ansible_check_mode && (kube_moving_volumes.length > 0 || kubeAreMoving(kube_removal.leave))"
+      register: kube_volumes_moved
+
+    - name: Show where the volumes are
+      debug: { msg: <%= kube_volumes_moved.moved %> }
+      run_once: true
+      when: kube_volumes_moved.moved?.length > 0
+
     - name: Move the pods that need a replacement first
       kube_vacate:
         nodes: <%= kube_removal_drains.filter(node => !node.isStopped) %>

@@ -4,15 +4,18 @@ import type { Variables } from 'tsplay/roles/kube_common/interface.js'
 import type { Results } from 'tsplay/roles/kube_plan/interface.js'
 import { shortened } from 'tsplay/roles/lib/cluster/table.js'
 import type { Hosts, HostVars } from 'tsplay/roles/lib/cluster/types.js'
-import { claimsOf } from 'tsplay/roles/lib/kubernetes/api/fields.js'
+import { claimsOf, readinessOf } from 'tsplay/roles/lib/kubernetes/api/fields.js'
 import type { Pod } from 'tsplay/roles/lib/kubernetes/api/kinds.js'
 import { type ClusterItem, podsNotRunning, podText } from 'tsplay/roles/lib/status/items.js'
+import { backupText, restoreCommand } from 'tsplay/roles/lib/volumes/loss.js'
 import type { Volume } from 'tsplay/roles/lib/volumes/volumes.js'
 
 /** A claim, and a Pending pod that uses it. */
 interface Wait {
   readonly claim: string
   readonly pod: string
+  /** Set if other pods of its StatefulSet are ready. */
+  readonly hasReplicas?: boolean
 }
 
 type Items = readonly ClusterItem[] | null
@@ -26,12 +29,21 @@ const awaitsStart = ({ status }: Pod): boolean =>
   )
 
 /** Lists the claims of the pods that have not started. */
-export const kubeAwaitedClaims = pure((items: Items): Wait[] =>
-  (items ?? [])
-    .filter((item) => item.kind === 'Pod')
-    .filter(awaitsStart)
-    .flatMap((pod) => claimsOf(pod).map((claim) => ({ claim, pod: pod.metadata.name }))),
-)
+export const kubeAwaitedClaims = pure((items: Items): Wait[] => {
+  const pods = (items ?? []).filter((item) => item.kind === 'Pod')
+  const setOf = ({ metadata }: Pod) =>
+    metadata.ownerReferences?.some(({ kind }) => kind === 'StatefulSet')
+      ? `${metadata.namespace}/${metadata.name.replace(/-\d+$/, '')}`
+      : undefined
+  const available = new Set(pods.flatMap((pod) => (readinessOf(pod) === 'True' && setOf(pod)) || []))
+  return pods.filter(awaitsStart).flatMap((pod) =>
+    claimsOf(pod).map((claim) => ({
+      claim,
+      pod: pod.metadata.name,
+      ...(available.has(setOf(pod)!) && { hasReplicas: true }),
+    })),
+  )
+})
 
 const awaitedVolumes = (waits: readonly Wait[], found: Found | undefined): Volume[] =>
   (found?.volumes ?? []).filter(
@@ -54,7 +66,8 @@ export const kubeLostClaims = pure(
     waits: readonly Wait[],
     found?: Found,
   ): string[] =>
-    awaitedVolumes(waits, found).flatMap(({ claim, nodes, path }) => {
+    awaitedVolumes(waits, found).flatMap((volume) => {
+      const { claim, nodes, path, backup } = volume
       const hasLeft = !nodes.some((node) => found!.nodes!.includes(node))
       const isMissing = hosts.some(
         (host) =>
@@ -67,10 +80,12 @@ export const kubeLostClaims = pure(
       const cause = hasLeft
         ? `is on ${nodes.join(' and ')}, which left the cluster`
         : `has no directory ${path} on ${nodes.join()}`
-      return (
-        `the volume of the PVC ${claim} ${cause}. If its data cannot come back, ` +
-        `run kubectl -n ${namespace} delete pvc/${name} ${pods.join(' ')}, and create the PVC again`
-      )
+      const problem = `the volume of the PVC ${claim} ${cause}`
+      const deletion = `run kubectl -n ${namespace} delete pvc/${name} ${pods.join(' ')}`
+      if (!backup) return `${problem}. If its data cannot come back, ${deletion}, and create the PVC again`
+      return waits.some((wait) => wait.claim === claim && wait.hasReplicas)
+        ? `${problem}. If its ready replicas can fill a new volume, ${deletion}. ${backupText(volume)}: run ${restoreCommand(backup.path, claim!)}`
+        : `${problem}. ${backupText(volume)}: run ${restoreCommand(backup.path)}`
     }),
 )
 

@@ -94,7 +94,7 @@
     members: <%= kube_etcd_servers %>
     answered: <%= kube_status_answered %>
     assessment: "<%= kube_status_is_partial ? omit : kubeAssessment(kube_spec, kube_state) %>"
-    backup: <%= kubeNewestBackup(kube_status_backup_dir, kube_nodes, hostvars) %>
+    backup: <%= kubeNewestBackup(kube_backups_dir, kube_nodes, hostvars) %>
     snapshot: <%= vars.kube_status_snapshot ?? omit %>
     endpoint: "<%= kube_distribution === 'kubeadm' ? kube_endpoint_server ?? api_endpoint : null %>"
     inventories: <%= ansible_inventory_sources %>

@@ -2,7 +2,6 @@
 kube_status_running: >-
   <%= kube_status_candidates.filter(host => /^state active$/m.test(hostvars[host].kube_status_probe?.stdout ?? '')) %>
 kube_status_candidates: "<%= kube_answering.length > 0 ? kube_answering : kube_servers.filter(host => !hostvars[host].kube_cluster_info?.down) %>"
-kube_status_backup_dir: <%= kubeControllerPath(vars.backup_dir ?? (vars.inventory_dir ?? '.') + '/backups') %>/<%= cluster_context %>
 kube_status_first_server: <%= kube_status_running[0] ?? null %>
 kube_status_answered: <%= kubeStatusAnswered(kube_status_running, hostvars) %>
 kube_status_items: <%= kubeStatusItems(kube_status_answered, hostvars) %>

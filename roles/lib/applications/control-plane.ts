@@ -4,8 +4,7 @@ import type { Lease } from '../kubernetes/api/kinds.js'
 import { find, onFailure } from '../kubernetes/api/list.js'
 import { readMetrics, startTimeOf } from '../kubernetes/api/metrics.js'
 import type { Client } from '../kubernetes/client.js'
-import { poll } from '../kubernetes/readiness.js'
-import { interruption, waitReporter } from './failure.js'
+import { pollOrStop, waitReporter } from './failure.js'
 
 /* A Service sends requests to an evicted pod until a controller has updated its endpoints, and each proxy has seen that. */
 
@@ -58,11 +57,12 @@ export async function awaitControlPlane(
     const lease = await find(client, 'leases', 'kube-controller-manager', { namespace: 'kube-system' })
     return lagOf({ now, lease, started })
   }
-  await poll(host, { wait_timeout: Math.min(limit, 120), wait_sleep: 1 }, read, (lag) => {
+  const isOver = (lag: string[] | undefined): boolean => {
+    if (!lag) return false
     report(lag)
     hasWaited ||= lag.length > 0
-    return lag.length === 0 || host.isInterrupted?.() === true
-  }).catch(onFailure(() => undefined))
-  if (host.isInterrupted?.()) throw interruption()
+    return lag.length === 0
+  }
+  await pollOrStop(host, Math.min(limit, 120), () => read().catch(onFailure(() => undefined)), isOver)
   return hasWaited
 }

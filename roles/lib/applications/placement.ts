@@ -1,7 +1,7 @@
+import { meetsAffinity } from '../kubernetes/affinity.js'
 import { claimsOf } from '../kubernetes/api/fields.js'
 import type { PersistentVolume, Pod, Term, Toleration } from '../kubernetes/api/kinds.js'
 import { selects } from '../kubernetes/selectors.js'
-import { meetsAffinity } from '../volumes/affinity.js'
 import { isOrdered, isReady, nodeOf, type Workloads } from './workloads.js'
 
 /** A node, with its taints as `key=value:Effect`. */
@@ -31,6 +31,16 @@ export const placementFields = [
   'spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution',
 ]
 
+type Demands = Pick<Placement, 'selector' | 'affinity' | 'tolerations'>
+
+/** Returns what a pod asks of the labels and taints of its node. */
+export const demandsOf = ({ spec }: Pod): Demands => ({
+  selector: spec?.nodeSelector ?? {},
+  affinity:
+    spec?.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? null,
+  tolerations: spec?.tolerations ?? [],
+})
+
 /** Describes the workloads that have a ready pod, without DaemonSets. */
 export function placementsOf(
   workloads: Workloads,
@@ -50,17 +60,13 @@ export function placementsOf(
   return [...workloads.values()].flatMap((workload) => {
     const ready = workload.pods.filter(isReady)
     if (ready.length === 0 || workload.kind === 'DaemonSet') return []
-    const { nodeSelector = {}, affinity, tolerations = [] } = ready[0]!.spec ?? {}
     return {
       name: workload.name,
       isOrdered: isOrdered(workload),
       isSingle: (workload.wanted ?? workload.pods.length) <= 1,
       isPackaged: packaged.includes(workload.name),
       pods: ready.map((pod) => ({ node: nodeOf(pod), volumes: volumesOf(pod) })),
-      selector: nodeSelector,
-      affinity:
-        affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? null,
-      tolerations,
+      ...demandsOf(ready[0]!),
     }
   })
 }
@@ -81,7 +87,7 @@ function isTolerated(taint: string, tolerations: readonly Toleration[]): boolean
 
 /** Whether a node meets the selector and the node affinity of a workload, and has only taints that it tolerates. */
 export const suits = (
-  { selector, affinity, tolerations }: Placement,
+  { selector, affinity, tolerations }: Demands,
   { name, labels = {}, taints = [] }: Candidate,
 ): boolean =>
   selects({ matchLabels: selector }, labels) &&

@@ -18,14 +18,22 @@ const podFields = [
   ]),
 ]
 
-/** Lists the pods and their controllers. @param moreFields further fields of the pods @throws ModuleFailure */
-export async function readObjects(client: Client, moreFields: readonly string[] = []): Promise<Objects> {
+/**
+ * Lists the pods and their controllers, by default of all namespaces.
+ * @param moreFields further fields of the pods
+ * @throws ModuleFailure
+ */
+export async function readObjects(
+  client: Client,
+  moreFields: readonly string[] = [],
+  namespace?: string,
+): Promise<Objects> {
   const reader = concurrent(client)
   const fields = ['metadata.ownerReferences', 'spec.replicas']
   const [pods, replicasets, statefulsets] = await Promise.all([
-    list(reader, 'pods', { fields: [...podFields, ...moreFields] }),
-    list(reader, 'replicasets', { fields }),
-    list(reader, 'statefulsets', { fields }),
+    list(reader, 'pods', { namespace, fields: [...podFields, ...moreFields] }),
+    list(reader, 'replicasets', { namespace, fields }),
+    list(reader, 'statefulsets', { namespace, fields }),
   ])
   return { pods, replicasets, statefulsets }
 }

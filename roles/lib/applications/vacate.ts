@@ -20,7 +20,7 @@ export interface Vacated {
 /** An operator has this long to replace an evicted pod. */
 export const operatorMs = 15_000
 
-const evictionOptions = (drain: Vacated['drain']) => ({
+export const evictionOptions = (drain: Vacated['drain']) => ({
   ...{ force: true, ignore_daemonsets: true, delete_emptydir_data: true, disable_eviction: false },
   ...drain,
   terminate_grace_period: drain?.grace_period,

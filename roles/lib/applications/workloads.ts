@@ -75,7 +75,7 @@ export const nodeOf = ({ spec }: Pod): string => spec?.nodeName ?? ''
 export const isUnschedulable = (pod: Pod): boolean =>
   !nodeOf(pod) && conditionOf(pod, 'PodScheduled')?.reason === 'Unschedulable'
 
-const containersOf = ({ status }: Pod) => [
+export const containersOf = ({ status }: Pod) => [
   ...(status?.initContainerStatuses ?? []),
   ...(status?.containerStatuses ?? []),
 ]

@@ -7,6 +7,9 @@ export const cordonLabel = 'tsplay.dev/cordoned'
 /** Marks a node whose pod network has not passed its check yet. */
 export const uncheckedLabel = 'tsplay.dev/unchecked'
 
+/** Marks the nodes of an unfinished move of volumes. */
+export const movingLabel = 'tsplay.dev/moving-volumes'
+
 /** Formats the taints, without those that Kubernetes sets itself. */
 export const taintTexts = (taints: readonly Taint[]): string[] =>
   taints.map(taintText).filter((taint) => !isSystemTaint(taint))

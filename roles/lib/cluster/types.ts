@@ -115,6 +115,7 @@ export interface ClusterInfo {
     readonly name: string
     readonly etcd?: boolean
     readonly record?: string | undefined
+    readonly labels?: Readonly<Record<string, string>> | undefined
   }[]
   /** Set if the request for the nodes has failed. */
   readonly down?: boolean

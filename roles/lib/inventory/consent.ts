@@ -10,6 +10,7 @@ export const consents: ReadonlyMap<string, string> = new Map([
   ['cluster_remove_force', 'pass the checks of a removal'],
   ['k3s_reset_force', 'reset hosts that the cluster needs'],
   ['unlock_force', 'release the locks of other runs'],
+  ['discard_claims', 'lose those volumes'],
   ['discard_data', 'delete data'],
   ['discard_sources', 'delete those sources with their data'],
   ['discard_settings', 'drop the settings of nodes'],
@@ -28,7 +29,7 @@ export const consents: ReadonlyMap<string, string> = new Map([
 
 /** Returns the refusal of a variable of the inventory, if it gives consent. An undefined value is not known yet. */
 export function standingConsent(name: string, value: unknown): { message: string; hint: string } | undefined {
-  const takesNames = ['confirm', 'discard_sources', 'lost', 'rerun_jobs'].includes(name)
+  const takesNames = ['confirm', 'discard_claims', 'discard_sources', 'lost', 'rerun_jobs'].includes(name)
   const isGiven = bool.safeParse(value).data ?? (takesNames && String(value ?? '') !== '')
   if (!consents.has(name) || !(isGiven || value === undefined)) return undefined
   return {

@@ -27,8 +27,11 @@ import {
  */
 export const removals = ['none', 'named', 'old', 'surplus', 'departed'] as const
 
-/** The parts of a reset of `named` nodes: it may `check` that they can return, it does `wipe` them, and they may `join` again. */
-export const resetStages = ['check', 'wipe', 'join'] as const
+/**
+ * The parts of a reset of `named` nodes: it may `check` that they can return, it does `wipe` them, and they may `join` again.
+ * After a `restore`, the named hosts are empty too, and join unless they are spares.
+ */
+export const resetStages = ['check', 'wipe', 'join', 'restore'] as const
 
 /** The command line and the inventory. */
 export interface MembershipRequest extends PoolRequest {
@@ -182,6 +185,11 @@ function named(request: MembershipRequest, found: Found, spare: Hosts): Choice |
   const { reset, names, servers } = request
   if (!reset) return { members: { first: names, spare } }
   if (reset === 'join') return withJoins(planScale({ nodes: found.nodes, candidates: names }), request, found)
+  if (reset === 'restore') {
+    // A restored Node is Ready for a while, although its host is empty.
+    const candidates = names.filter((host) => !spare.includes(host))
+    return withJoins(planScale({ nodes: found.nodes, candidates, halfway: candidates }), request, found)
+  }
   const chosen = hostsToReset(request, found.nodes, found.hosts, spare)
   if ('problem' in chosen) return chosen
   const members = { first: chosen.hosts.map((host) => `host/${host}`), spare }

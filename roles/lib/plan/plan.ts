@@ -10,7 +10,6 @@ import {
 import type { Request } from '../state/request.js'
 import type { Spec } from '../state/spec.js'
 import type { State } from '../state/state.js'
-import { describeVolume } from '../volumes/loss.js'
 import { limitProblems } from './batches.js'
 import { clusterOf } from './cluster.js'
 import { addressProblems } from './rules/addresses.js'
@@ -28,7 +27,14 @@ import { restoreProblems } from './rules/restore.js'
 import { releaseProblems } from './rules/skew.js'
 import { agentOutages, type Skipped, skippedOf, skippedProblems, skippedWarnings } from './rules/skipped.js'
 import { tokenProblems } from './rules/token.js'
-import { needsVolumes, unlocatedRisks, volumeLosses } from './rules/volumes.js'
+import {
+  lossWarnings,
+  moveEstimates,
+  needsVolumes,
+  unlocatedRisks,
+  volumeLosses,
+  withMoves,
+} from './rules/volumes.js'
 import { type Batch, movesPods, schedule } from './turns.js'
 
 export interface Plan {
@@ -63,7 +69,7 @@ export interface Plan {
 /** Applies every rule to the changes that an operation asks for. */
 export function planOf(spec: Spec, state: State, request: Request): Plan {
   const cluster = clusterOf(spec, state)
-  const batches = schedule(cluster, request)
+  const batches = schedule(cluster, withMoves(cluster, request))
   const turns = batches.flatMap((batch) => batch.turns)
   const drained = turns.filter(({ drain }) => drain)
   const volumes = volumeLosses(cluster, request)
@@ -101,12 +107,7 @@ export function planOf(spec: Spec, state: State, request: Request): Plan {
   ]
   const distinct = new Map(problems.map((problem) => [problemText(problem), problem]))
   const changes = request.phases.flatMap((phase) => phase.changes)
-  const losses =
-    volumes.lost.length > 0
-      ? [
-          `these volumes are lost: ${volumes.lost.map(describeVolume).join(', ')}. Delete their PVCs afterwards, or their pods stay Pending`,
-        ]
-      : []
+  const losses = lossWarnings(volumes.lost)
   const rejoins = rejoinLosses(cluster, request)
   const warnings = [
     ...withDefaultCode('skipped', skippedWarnings(cluster, request)),
@@ -149,7 +150,7 @@ export function planOf(spec: Spec, state: State, request: Request): Plan {
       ...rejoins,
       ...unlocated.map(problemText),
     ],
-    estimates: applicationOutages(cluster, batches),
+    estimates: [...moveEstimates(cluster), ...applicationOutages(cluster, batches)],
     skips: skippedOf(cluster, request),
     distribution: spec.distribution,
     servers: spec.nodes.filter(({ server }) => server).map(({ host }) => host),

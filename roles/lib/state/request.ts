@@ -66,6 +66,8 @@ export interface Request {
   /** Whether the run continues after a failed drain. */
   readonly forceDrain?: boolean
   readonly discardVolumes?: boolean
+  /** The volumes to discard, by the names of their PVCs or PVs. */
+  readonly discardClaims?: readonly string[]
   /** Whether nodes will still join that can attach the zonal disks of those that leave. */
   readonly beforeJoins?: boolean
   /** The steps that `tsplay apply` has shown. */

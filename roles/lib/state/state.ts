@@ -4,6 +4,7 @@ import type { ClusterNode, ServerAnswer } from '../cluster/cluster-view.js'
 import type { HostIdentity, InventoryHost } from '../cluster/host-match.js'
 import type { ClusterInfo, EmptyToken, Text } from '../cluster/types.js'
 import type { NodeRelease } from '../cluster/version-skew.js'
+import type { MovePlan } from '../volumes/move/plan.js'
 import type { Volume } from '../volumes/volumes.js'
 import type { Spec } from './spec.js'
 
@@ -73,6 +74,7 @@ export interface State {
   readonly absent?: readonly Absence[] | undefined
   /** These are read only if a plan needs them. */
   readonly volumes?: readonly Volume[] | undefined
+  readonly moves?: MovePlan | undefined
   readonly pods?: readonly HeldPod[] | undefined
   readonly workloads?: readonly Placement[] | undefined
   /** The nodes that have stopped reporting while the plan waited for that. */

@@ -1,4 +1,4 @@
-import { cordonLabel, uncheckedLabel } from '../cluster/marks.js'
+import { cordonLabel, movingLabel, uncheckedLabel } from '../cluster/marks.js'
 import { recordAnnotation } from '../cluster/node-record.js'
 import { pullLimitText } from '../cluster/pulls.js'
 import { addressesOf, conditionOf, fullName, readinessOf, staysOnNode } from '../kubernetes/api/fields.js'
@@ -33,6 +33,7 @@ export function nodeOf(node: NodeObject, { voters, zones, assessment }: NodeCont
     internal: metadata.annotations?.['k3s.io/internal-ip']?.split(',') ?? addressesOf(node, 'InternalIP'),
     diskPressure: condition('DiskPressure') === 'True',
     unchecked: metadata.labels?.[uncheckedLabel] !== undefined,
+    movesVolumes: metadata.labels?.[movingLabel] !== undefined,
     lacks: metadata.labels?.[skippedLabel] ?? null,
     record: metadata.annotations?.[recordAnnotation],
     since: conditionOf(node, 'Ready')?.lastTransitionTime,

@@ -1,5 +1,5 @@
 import { z } from 'tsplay'
-import { bool, optionText, type Problem, problemText, refusal, text, withCode } from 'tsplay/kit'
+import { amount, bool, commandText, optionText, type Problem, refusal, text, withCode } from 'tsplay/kit'
 import type { Volume } from './volumes.js'
 
 export const volumesArgument = z
@@ -13,6 +13,9 @@ export const volumesArgument = z
       nodes: z.array(text),
       keepers: z.array(text),
       unlocated: bool.optional(),
+      provisioned: bool.optional(),
+      createsDirectory: bool.optional(),
+      backup: z.strictObject({ path: text, time: text }).optional(),
     }),
   )
   .default([])
@@ -33,21 +36,74 @@ export function describeVolume({ name, claim, released, kind, nodes }: Volume): 
   return label + (notes.length > 0 ? ` (${notes.join(', ')})` : '') + place
 }
 
-/** Returns `lossRefusal` as a message, or undefined if no volume is lost. */
-export const lossProblem = (lost: readonly Volume[]): string | undefined =>
-  lost.length === 0 ? undefined : problemText(lossRefusal(lost))
+/** What the user has agreed to lose: all volumes, or those with these PVCs or PVs. */
+export interface Discards {
+  readonly discardVolumes?: boolean
+  readonly discardClaims?: readonly string[]
+}
 
-/** Refuses a change that loses these volumes. `cause` begins the sentence. */
-export function lossRefusal(lost: readonly Volume[], cause = ''): Problem {
-  const advice = lost.some(({ kind }) => kind === 'longhorn')
-    ? 'Move or delete them first; Longhorn moves the replicas of a node with evictionRequested'
-    : 'Move or delete them first'
+export const isDiscarded = (
+  { name, claim }: Volume,
+  { discardVolumes, discardClaims = [] }: Discards,
+): boolean => discardVolumes === true || discardClaims.some((each) => each === claim || each === name)
+
+/** Returns the command that brings back the missing volumes of a backup. */
+export const restoreCommand = (backup: string, volumes = 'missing'): string =>
+  commandText('restore', { backup, cluster_restore_volumes: volumes })
+
+function ageText(time: string): string {
+  const minutes = Math.max(0, Math.floor((Date.now() - Date.parse(time)) / 60_000))
+  return minutes < 120
+    ? amount(minutes, 'minute')
+    : minutes < 2880
+      ? amount(Math.floor(minutes / 60), 'hour')
+      : amount(Math.floor(minutes / 1440), 'day')
+}
+
+/** Says how old the newest copy of a volume is. */
+export const backupText = ({ claim, backup }: Volume): string =>
+  `${backup!.path} has ${claim} as it was ${ageText(backup!.time)} ago`
+
+/** Returns the remedies that bring volumes back after their loss, one for each backup. */
+export const restoreRemedies = (lost: readonly Volume[]): string[] =>
+  [
+    ...Map.groupBy(
+      lost.filter(({ backup }) => backup),
+      ({ backup }) => backup!.path,
+    ),
+  ].map(
+    ([path, own]) =>
+      `${backupText({ ...own[0]!, claim: own.map(({ claim }) => claim).join(', ') })}. Afterwards, run ${restoreCommand(path)}`,
+  )
+
+/**
+ * Refuses a change that loses these volumes. `cause` begins the sentence.
+ * @param obstacles why each cannot move, by the name of its PV. Undefined if the disk is gone already.
+ */
+export function lossRefusal(
+  lost: readonly Volume[],
+  cause = '',
+  obstacles?: Readonly<Record<string, string>>,
+): Problem {
+  const stuck = Map.groupBy(
+    lost.filter(({ name }) => obstacles?.[name]),
+    ({ name }) => obstacles![name],
+  )
+  const nameOf = ({ name, claim }: Volume): string => claim ?? name
+  const reasons = [...stuck].map(([reason, own]) => `. ${own.map(nameOf).join(', ')} cannot move: ${reason}`)
+  const others = lost.filter(({ provisioned }) => obstacles && !provisioned)
+  const longhorn = others.some(({ kind }) => kind === 'longhorn')
+    ? '; Longhorn moves the replicas of a node with evictionRequested'
+    : ''
   return withCode(
     'volume-loss',
     refusal(
-      `${cause}these volumes would be lost: ${lost.map(describeVolume).join(', ')}`,
-      advice,
-      `To accept the loss, add ${optionText('discard_volumes')}`,
+      `${cause}these volumes would be lost: ${lost.map(describeVolume).join(', ')}${reasons.join('')}`,
+      ...(others.length > 0
+        ? [`tsplay moves only the volumes of local-path. Move or delete the others first${longhorn}`]
+        : []),
+      `To accept the loss, add ${optionText('discard_claims', lost.map(nameOf).join())}`,
+      ...restoreRemedies(lost),
     ),
   )
 }

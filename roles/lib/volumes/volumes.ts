@@ -1,5 +1,7 @@
-import type { PersistentVolume, Term } from '../kubernetes/api/kinds.js'
-import { isZonal, meetsAffinity, namedNodes } from './affinity.js'
+import { isZonal, meetsAffinity, namedNodes } from '../kubernetes/affinity.js'
+import { readinessOf } from '../kubernetes/api/fields.js'
+import type { Node, PersistentVolume, Term } from '../kubernetes/api/kinds.js'
+import { claimOf, isProvisioned, isReleased, pathOf, selectedNode } from './provisioned.js'
 
 /** The fields of a Longhorn replica that tell whether it has the data. */
 export interface Replica {
@@ -20,6 +22,20 @@ export interface StorageNode {
   readonly usable: boolean
 }
 
+export const storageNodeFields = [
+  'metadata.creationTimestamp',
+  'metadata.labels',
+  'spec.unschedulable',
+  'status.conditions',
+]
+
+export const storageNodeOf = (node: Node): StorageNode => ({
+  name: node.metadata.name,
+  created: node.metadata.creationTimestamp ?? '',
+  usable: readinessOf(node) === 'True' && !node.spec?.unschedulable,
+  labels: node.metadata.labels ?? {},
+})
+
 /** A volume with data, and the nodes that it depends on. */
 export interface Volume {
   readonly name: string
@@ -36,12 +52,15 @@ export interface Volume {
   readonly keepers: readonly string[]
   /** Set for a volume of Longhorn without replicas. It may be sharded, so that any node has a part of it. */
   readonly unlocated?: boolean | undefined
+  /** Set if local-path has made its directory, so that tsplay can move it and back it up. */
+  readonly provisioned?: boolean | undefined
+  /** Set if a pod would start on a new, empty directory where its own is missing. */
+  readonly createsDirectory?: boolean | undefined
+  /** The newest backup that has its data, and the time of that copy. */
+  readonly backup?: { readonly path: string; readonly time: string } | undefined
 }
 
 export const isLonghorn = ({ spec }: PersistentVolume): boolean => spec.csi?.driver === 'driver.longhorn.io'
-
-const isReleased = ({ status }: PersistentVolume): boolean =>
-  ['Released', 'Failed'].includes(status?.phase ?? '')
 
 /** Only a volume with the policy Delete and without a current claim is known to hold nothing that the user wants. */
 const holdsData = (volume: PersistentVolume): boolean =>
@@ -55,7 +74,7 @@ function holdersOf(
   nodes: readonly StorageNode[],
 ): string[] {
   const matching = nodes.filter((node) => meetsAffinity(terms, node))
-  const selected = metadata.annotations?.['local.path.provisioner/selected-node']
+  const selected = metadata.annotations?.[selectedNode]
   const candidates = [
     matching.filter(({ name }) => name === selected),
     matching.filter(({ created }) => created <= (metadata.creationTimestamp ?? '')),
@@ -95,13 +114,14 @@ export function volumesOf(
   nodes: readonly StorageNode[],
 ): Volume[] {
   const listed = volumes.filter(holdsData).map((volume) => {
-    const { claimRef: claim, local, hostPath, csi } = volume.spec
-    const path = (local ?? hostPath)?.path ?? null
+    const { hostPath, csi } = volume.spec
+    const path = pathOf(volume)
     return {
       name: volume.metadata.name,
-      claim: claim === undefined ? null : `${claim.namespace ?? 'default'}/${claim.name}`,
+      claim: claimOf(volume),
       released: isReleased(volume),
       path,
+      ...(isProvisioned(volume) && { provisioned: true, createsDirectory: hostPath !== undefined }),
       ...(isLonghorn(volume)
         ? locateReplicas(csi!.volumeHandle, replicas, nodes)
         : locate(volume, path, nodes)),

@@ -43,6 +43,7 @@ export function becomePasswordQuestion(
       lock: (options) => retrying(options, async (each) => connection.lock?.(each)),
       // A stream cannot be repeated. The probe before an upload has asked.
       upload: (content, path, options) => connection.upload(content, path, completed(options)),
+      stream: (script, pipes, options) => connection.stream!(script, pipes, completed(options)),
       close: () => connection.close(),
       leave: () => connection.leave?.() ?? connection.close(),
     }

@@ -58,6 +58,10 @@ export function createRemote(first: Connection | undefined, options: RemoteOptio
     connection = next
     return requireExited(timeBudget.spend(await send(next, prepared), script))
   }
+  const lock = async (open: Connection): Promise<void> => {
+    const locked = options.exclusive ? await open.lock?.(runOptions) : undefined
+    if (locked) requireExited(locked)
+  }
   return {
     name: options.name,
     store: options.store,
@@ -85,12 +89,17 @@ export function createRemote(first: Connection | undefined, options: RemoteOptio
       const done = connection?.run(cleanupScript, { become: options.become }).catch(() => undefined)
       await Promise.race([done, sleep(cleanUpMs, undefined, { ref: false })])
     },
+    async stream(script, pipes) {
+      if (!connection || connection.isOpen === false)
+        connection = await options.connect(connection, undefined)
+      await lock(connection)
+      return requireExited(await connection.stream!(prepare(script, options, undefined), pipes, runOptions))
+    },
     async upload(content: Readable | Buffer, path: string) {
       const remainingMs = timeBudget.ms()
       connection ??= await options.connect(undefined, remainingMs)
       // Lock first, or another run could remove the upload as a stale file. The wait does not count toward the timeout.
-      const locked = options.exclusive ? await connection.lock?.(runOptions) : undefined
-      if (locked) requireExited(locked)
+      await lock(connection)
       const limit = remainingMs === undefined ? undefined : AbortSignal.timeout(Math.ceil(remainingMs))
       const signal = limit ? AbortSignal.any([options.signal, limit]) : options.signal
       const started = performance.now()

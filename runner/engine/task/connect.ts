@@ -2,8 +2,9 @@ import type { Scope } from '../../expression/compiled.js'
 import { mayBeAnsible } from '../../expression/language.js'
 import type { ApplyHost } from '../../modules/kit/module.js'
 import { dialectOf } from '../../playbook/dialect.js'
-import type { Target } from '../../transport/transport.js'
+import type { Connection, Target } from '../../transport/transport.js'
 import { createHostRun } from '../host/host.js'
+import { asPeer } from '../host/peer.js'
 import { createRemote } from '../host/remote.js'
 import { taskScope } from '../variables/scope.js'
 import { rememberData, watchHost } from './hidden.js'
@@ -23,8 +24,30 @@ export async function openHost(
   effective: EffectiveKeywords,
   quiet = false,
 ): Promise<ApplyHost> {
-  const { run, batch, host, task } = context
+  const { run, host, task } = context
   const name = effective.delegate ?? host.name
+  const login = loginTo(context, scope, name)
+  const { target, become } = login
+  const { action } = task
+  const awaitsHost = action.kind !== 'control' && action.module.awaitsHost
+  const isReconnecting = host.mayReconnect && name === host.name
+  const open = () => (isReconnecting ? run.connections.reconnect(target) : run.connections.get(target))
+  const connection = awaitsHost ? undefined : await open()
+  if (run.options.locksFirst) await connection?.lock?.({ become, signal: context.kill, stop: context.stop })
+  const remote = remoteOf(context, scope, effective, { ...login, name, connection, quiet })
+  const peer = (other: string): ApplyHost =>
+    watchHost(
+      effective,
+      asPeer(
+        remoteOf(context, scope, effective, { ...loginTo(context, scope, other), name: other, quiet: true }),
+      ),
+    )
+  return watchHost(effective, Object.assign(remote, { peer }))
+}
+
+/** Returns how the task logs in to a host. */
+function loginTo(context: TaskRun, scope: Scope, name: string) {
+  const { run, task } = context
   const connectionScope = scopeOfTarget(context, scope, name)
   const keywordScope = dialectOf(task.span).delegatesWithTaskVariables ? scope : connectionScope
   const { target, become } = connectionOf(
@@ -37,15 +60,21 @@ export async function openHost(
   if (target.connection === 'local') run.shard?.checkLocal()
   if (target.password) run.redactor.add(target.password)
   if (become?.password) run.redactor.add(become.password)
-  const { action } = task
-  const awaitsHost = action.kind !== 'control' && action.module.awaitsHost
-  const canOverlap = name !== host.name && action.kind === 'module' && action.module.canOverlap
-  const isReconnecting = host.mayReconnect && name === host.name
-  const open = () => (isReconnecting ? run.connections.reconnect(target) : run.connections.get(target))
-  const connection = awaitsHost ? undefined : await open()
-  if (run.options.locksFirst) await connection?.lock?.({ become, signal: context.kill, stop: context.stop })
-  const onOutput = effective.noLog || quiet ? undefined : liveOutputOf(context)
-  const remote = createRemote(connection, {
+  return { target, become }
+}
+
+interface Access extends ReturnType<typeof loginTo> {
+  readonly name: string
+  /** Without it, the first script connects. */
+  readonly connection?: Connection | undefined
+  readonly quiet: boolean
+}
+
+function remoteOf(context: TaskRun, scope: Scope, effective: EffectiveKeywords, access: Access): ApplyHost {
+  const { run, batch, host, task } = context
+  const { name, target, become, connection, quiet } = access
+  const canOverlap = name !== host.name && task.action.kind === 'module' && task.action.module.canOverlap
+  return createRemote(connection, {
     name,
     user: connection?.user ?? target.user ?? '',
     become,
@@ -60,10 +89,9 @@ export async function openHost(
     ask: run.queryHost,
     connect: (lost, withinMs) => run.connections.replace(capConnectTimeout(target, withinMs), lost),
     exclusive: !readsOnly(task),
-    onOutput,
+    onOutput: effective.noLog || quiet ? undefined : liveOutputOf(context),
     onWait: effective.noLog ? undefined : context.onWait,
   })
-  return watchHost(effective, remote)
 }
 
 /** Returns the scope that provides the connection variables: the task's scope, or the delegate's. */

@@ -4,7 +4,7 @@ import type { Phrase } from '../../changes.js'
 import type { Difference } from '../../events.js'
 import { asProblem, type Problem, problemText, type Reason, withDefaultCode } from '../../problems.js'
 import type { Decryption } from '../../source.js'
-import type { Output, Script } from '../../transport/transport.js'
+import type { Output, Pipes, Script } from '../../transport/transport.js'
 import type { Query } from './batched-query.js'
 import type { RunStore } from './run-store.js'
 
@@ -30,12 +30,17 @@ export interface ProbeHost {
    * @throws ModuleFailure with the script's stderr, so that a failed probe is never mistaken for "absent"
    */
   query(query: Query): Promise<Completed>
+  /** Returns another host of the run, which is connected on its first use. If it is lost, its scripts throw a ModuleFailure. */
+  peer?(name: string): ProbeHost
 }
 
 /** The host interface available to `apply`. */
 export interface ApplyHost extends ProbeHost {
   /** Streams bytes into a new file with mode 0600. */
   upload(content: Readable | Buffer, path: string): Promise<void>
+  /** Runs a script whose input or output may have any size. The task's timeout does not apply. @throws as `run` does */
+  stream?(script: Script, pipes: Pipes): Promise<Completed>
+  peer?(name: string): ApplyHost
   /** Runs a cleanup script, even after the task has timed out or the run was interrupted. Never rejects. */
   cleanUp(script: Script): Promise<void>
   /** Whether the user has interrupted the run. A module with several steps then starts no further one. */

@@ -53,7 +53,7 @@ export const changedExit = 79
 export class FileChanged extends ModuleFailure {}
 
 /** Builds the error for a script that exited with a non-zero code. */
-function scriptFailure(completed: Completed, action: string): ModuleFailure {
+export function scriptFailure(completed: Completed, action: string): ModuleFailure {
   const fields = outputFields(completed)
   const printed = (fields.stderr || fields.stdout).split('\n').slice(-5).join('\n')
   const Failure = completed.code === changedExit ? FileChanged : ModuleFailure

@@ -6,6 +6,7 @@ import {
   type Connection,
   type Outcome,
   PasswordRequired,
+  type Pipes,
   type RunOptions,
   type Script,
 } from '../transport.js'
@@ -19,6 +20,7 @@ import { openSession } from './open.js'
 import { sameGroups } from './same-groups.js'
 import type { Session, SessionOptions } from './session.js'
 import { ShellScheduler } from './shell-choice.js'
+import { streamScript } from './stream.js'
 import { uploadFile, uploadInChunks } from './upload.js'
 
 /** Options of a host connection. Tests override the output limit and the grace period. */
@@ -141,6 +143,14 @@ export class HostConnection implements Connection {
         await this.#removePartialUpload(path, options.become)
         throw error
       }
+    })
+  }
+
+  async stream(script: Script, pipes: Pipes, options: RunOptions = {}): Promise<Outcome> {
+    if (options.signal?.aborted) return { kind: 'aborted' }
+    return this.#unlessLost(async () => {
+      await this.#session(options.become)
+      return streamScript(this.#remote, script, pipes, options)
     })
   }
 

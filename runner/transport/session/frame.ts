@@ -8,9 +8,21 @@ import { splitBody } from './shared-functions.js'
 /** The first byte of every marker. It is rare in real output, so streaming output is seldom delayed. */
 export const markerByte = '\u0001'
 
+/** Sets a locale whose messages scripts can parse, and adds the sbin directories that sshd's default PATH lacks. */
+export const shellSettings = `LC_ALL=C
+for tsplay_dir in /usr/local/sbin /usr/local/bin /usr/sbin /usr/bin /sbin /bin; do
+  case ":$PATH:" in
+    *":$tsplay_dir:"*) ;;
+    *) PATH="$PATH:$tsplay_dir" ;;
+  esac
+done
+export LC_ALL PATH
+# Leave the initial working directory if this user cannot access it, because programs would fail there.
+if [ ! -r . ] || [ ! -x . ]; then cd 2>/dev/null || cd /; fi
+`
+
 /**
- * The first input of a persistent shell. It sets a locale whose messages scripts can parse, adds the sbin directories that
- * sshd's default PATH lacks, and defines the functions that print each script's begin and end markers. The begin marker
+ * The first input of a persistent shell. It defines the functions that print each script's begin and end markers. The begin marker
  * contains the subshell's pid, which is killed on timeout. `tsplay_say` retries because a script may have left the shared
  * pipe non-blocking and full.
  *
@@ -45,17 +57,7 @@ tsplay_end() {
 }
 ${leftoverFunctions}trap 'exit 141' PIPE
 trap 'exit 129' HUP
-LC_ALL=C
-for tsplay_dir in /usr/local/sbin /usr/local/bin /usr/sbin /usr/bin /sbin /bin; do
-  case ":$PATH:" in
-    *":$tsplay_dir:"*) ;;
-    *) PATH="$PATH:$tsplay_dir" ;;
-  esac
-done
-export LC_ALL PATH
-# Leave the initial working directory if this user cannot access it, because programs would fail there.
-if [ ! -r . ] || [ ! -x . ]; then cd 2>/dev/null || cd /; fi
-tsplay_say '\\001%s:0:b:%s\\n' "$tsplay_nonce" "$$"
+${shellSettings}tsplay_say '\\001%s:0:b:%s\\n' "$tsplay_nonce" "$$"
 tsplay_say '\\001%s:0:b:%s\\n' "$tsplay_nonce" "$$" >&2
 `
 

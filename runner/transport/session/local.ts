@@ -41,8 +41,13 @@ export function childChannel(child: ChildProcess): Channel {
   const ended = new Promise<ChannelEnd>((resolve) => {
     child.once('close', (code, signal) => resolve({ code, signal }))
     child.once('error', () => resolve({ code: 127, signal: null }))
-    // A background process may keep the streams open after the program has exited.
-    child.once('exit', () => setTimeout(() => closeStreams(child), 1000).unref())
+    // A background process may keep the streams open after the program has exited. A slow reader still gets all output.
+    child.once('exit', () => {
+      const timer = setTimeout(
+        () => (stdout.isPaused() && !stdout.destroyed ? timer.refresh() : closeStreams(child)),
+        1000,
+      ).unref()
+    })
   })
   return {
     stdin,

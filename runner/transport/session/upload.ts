@@ -1,16 +1,9 @@
-import { Readable } from 'node:stream'
-import { setTimeout as sleep } from 'node:timers/promises'
+import type { Readable } from 'node:stream'
 import { QuoteError } from '../quote.js'
 import type { Outcome, RunOptions, Script } from '../transport.js'
-import type { Channel, ChannelEnd, Remote } from './channel.js'
-import { onAbort } from './on-abort.js'
+import type { Remote } from './channel.js'
 import { startProgram } from './open.js'
-import { OutputBuffer, output } from './output-buffer.js'
-import { deathSignal } from './signals.js'
-
-const outputLimit = 64 * 1024
-/** How long a host may take to confirm that an aborted upload has ended. */
-const abortGraceMs = 3000
+import { octalEscaped, slices, transfer } from './transfer.js'
 
 /**
  * Uploads content to a new file on a dedicated channel. Only `exited` with code 0 means success. After any other exit code,
@@ -24,27 +17,11 @@ export async function uploadFile(
   { become, signal }: RunOptions,
 ): Promise<Outcome> {
   const channel = await startProgram(remote, become, uploadProgram(path))
-  const stdout = new OutputBuffer(outputLimit)
-  const stderr = new OutputBuffer(outputLimit)
-  channel.stdout.on('data', (chunk: Buffer) => stdout.add(chunk)).resume()
-  channel.stderr.on('data', (chunk: Buffer) => stderr.add(chunk)).resume()
-  if (signal?.aborted) channel.close()
-  let giveUp = (_end: ChannelEnd): void => undefined
-  const ended = Promise.race([channel.ended, new Promise<ChannelEnd>((resolve) => (giveUp = resolve))])
-  const unwatch =
-    signal &&
-    onAbort(signal, () => {
-      channel.close()
-      void sleep(abortGraceMs).then(() => giveUp({ code: null, signal: null }))
-    })
-  try {
-    await feed({ ...channel, ended }, content)
-    const end = await ended
-    return signal?.aborted ? { kind: 'aborted' } : outcome(end, output(stdout, stderr))
-  } finally {
-    unwatch?.()
-    channel.close()
-  }
+  return transfer(channel, content, {
+    subject: 'upload',
+    signal,
+    read: (collector) => channel.stdout.pipe(collector),
+  })
 }
 
 const chunkBytes = 48 * 1024
@@ -78,58 +55,13 @@ export async function uploadInChunks(
 }
 
 /**
- * Builds the command that receives an upload. `set -C` makes it fail if the file exists. The path is encoded with printf's
- * octal escapes so that it survives any login shell, and the `x` preserves trailing newlines.
+ * Builds the command that receives an upload. `set -C` makes it fail if the file exists. The `x` preserves trailing newlines.
  */
 function uploadProgram(path: string): string {
   const bytes = Buffer.from(path)
   if (bytes.includes(0)) throw new QuoteError('a path with a NUL byte cannot reach a shell')
-  const escaped = bytes
-    .toString('latin1')
-    .replace(/[^A-Za-z0-9/._]/g, (char) => `\\${char.charCodeAt(0).toString(8).padStart(3, '0')}`)
   // A lost connection looks like EOF, but also makes `echo` fail. The file is then removed here, because the persistent
   // shell may have finished its cleanup before the file was created.
   const write = 'trap "" PIPE; cat >&3 && echo || { rm -f -- "$p"; exit 1; }'
-  return `umask 077; set -C; p=$(printf "${escaped}x"); p="\${p%x}"; exec 3>"$p" || exit 1; ${write}`
-}
-
-/**
- * Writes the content with backpressure, and stops when the program exits. Uses events, because racing a promise per chunk
- * against the exit would retain every chunk in memory until then.
- * @throws any error from the content stream
- */
-function feed({ stdin, ended }: Channel, content: Readable | Buffer): Promise<void> {
-  const source: Readable = Buffer.isBuffer(content) ? Readable.from(slices(content, 256 * 1024)) : content
-  return new Promise((resolve, reject) => {
-    const finish = (error?: Error): void => {
-      source.removeListener('data', onData)
-      source.destroy()
-      stdin.removeListener('drain', onDrain)
-      stdin.end()
-      if (error) reject(error)
-      else resolve()
-    }
-    const onDrain = (): void => void source.resume()
-    const onData = (chunk: Buffer): void => {
-      if (!stdin.write(chunk)) source.pause()
-    }
-    stdin.on('error', () => {})
-    stdin.on('drain', onDrain)
-    source.once('end', () => finish())
-    source.once('error', finish)
-    source.on('data', onData)
-    void ended.then(() => finish())
-  })
-}
-
-function* slices(content: Buffer, size: number): Iterable<Buffer> {
-  for (let at = 0; at < content.length; at += size) yield content.subarray(at, at + size)
-}
-
-function outcome(end: ChannelEnd, printed: ReturnType<typeof output>): Outcome {
-  if (end.code === null && end.signal === null)
-    return { kind: 'lost', sent: true, reason: 'the connection was lost during the upload' }
-  const signal = end.code === null ? deathSignal(end) : undefined
-  if (signal) return { kind: 'signalled', signal, ...printed }
-  return { kind: 'exited', code: end.code ?? 1, ...printed }
+  return `umask 077; set -C; p=$(printf "${octalEscaped(bytes)}x"); p="\${p%x}"; exec 3>"$p" || exit 1; ${write}`
 }

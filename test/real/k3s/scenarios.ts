@@ -16,6 +16,7 @@ import { offsiteScenario } from '../offsite/scenario.js'
 import { earlierSecretSteps, secretSteps } from '../offsite/secrets.js'
 import { dailyOrder } from '../shared/daily-uses.js'
 import { earlierSteps } from '../shared/earlier.js'
+import { k3sVolumes } from '../volumes/scenario.js'
 import { ExampleCluster } from './example.js'
 import { installDatabase, installSqlite, removeNameServers } from './services.js'
 import { checkAfter, steps } from './steps.js'
@@ -87,6 +88,7 @@ export const k3sScenarios = {
   'k3s-tutorial': tutorialScenario(testedBuild.program),
   'k3s-losses': k3sLosses,
   'k3s-applications': k3sApplications,
+  'k3s-volumes': k3sVolumes,
   'k3s-lists': k3sLists,
   'k3s-interruptions': k3sInterruptions,
   'k3s-offsite-etcd': offsiteScenario('etcd'),

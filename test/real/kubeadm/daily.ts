@@ -5,6 +5,7 @@ import type { Cluster } from '../driver/cluster.js'
 import { eventually } from '../driver/eventually.js'
 import { createCanaries } from '../shared/canaries.js'
 import { readPlan } from '../shared/plan.js'
+import { claim, createLedger, whileWriting } from '../volumes/ledger.js'
 import { useDownloads } from './downloads.js'
 
 export const listing = "find /etc /opt /usr/local /var/lib/dpkg -xdev -printf '%p %T@\\n' | sort | sha256sum"
@@ -83,7 +84,7 @@ async function joinByDownloads(cluster: Cluster): Promise<void> {
   }
 }
 
-/** Adds and removes an agent. Removal must respect the disruption budget and keep the data of a mounted volume. */
+/** Adds and removes an agent. Removal must respect the disruption budget, move a volume of local-path, and keep the data of a mounted one. */
 export async function scale(cluster: Cluster): Promise<void> {
   const { servers, agents } = cluster
   await joinByDownloads(cluster)
@@ -102,7 +103,9 @@ export async function scale(cluster: Cluster): Promise<void> {
     'agent-2',
     `mkdir -p /srv/volume ${volume} && echo kept >/srv/volume/data && mount --bind /srv/volume ${volume}`,
   )
-  await cluster.play('scale', 'pool=agent', `replicas=${agents.length}`)
+  await createLedger(cluster, 'agent-2')
+  await whileWriting(cluster, 'remove-node', () => cluster.play('remove-node', 'node=agent-2'))
+  await cluster.kubectl(`delete service/ledger statefulset/ledger pvc/${claim} pv/pvc-${claim} --wait=false`)
   cluster.setGroups(servers, agents)
   assert.equal(await cluster.sh('agent-2', 'cat /srv/volume/data'), 'kept')
   assert.equal(await cluster.sh('agent-2', leftovers(cluster)), '')

@@ -13,6 +13,7 @@ import { planSteps } from '../plans/steps.js'
 import { dailyOrder } from '../shared/daily-uses.js'
 import { earlierSteps } from '../shared/earlier.js'
 import { sharedSteps } from '../shared/steps.js'
+import { kubeadmVolumes } from '../volumes/scenario.js'
 import * as adoption from './adoption.js'
 import { apiDown, resetWithoutApi, restartingApi } from './api-down.js'
 import * as changes from './changes.js'
@@ -120,6 +121,7 @@ export const kubeadmScenarios = {
     afterStep: async () => undefined,
   },
   'kubeadm-applications': kubeadmApplications,
+  'kubeadm-volumes': kubeadmVolumes,
   'kubeadm-shards': scenarioOf({ servers: 1, steps: 'prepare create shards reset' }),
   'kubeadm-single': scenarioOf({
     servers: 1,

@@ -1,6 +1,6 @@
 # Reads what kubeLostClaims needs.
 - name: Read the volumes of Pending pods
-  kube_volumes: { kubectl: "<%= hostvars[kube_volumes_host].kube_kubectl %>", timeout: <%= 10 * cluster_timeout_factor %> }
+  kube_volumes: { backups: <%= kube_backups_dir %>, kubectl: "<%= hostvars[kube_volumes_host].kube_kubectl %>", timeout: <%= 10 * cluster_timeout_factor %> }
   delegate_to: <%= kube_volumes_host %>
   run_once: true
   failed_when: false
@@ -8,7 +8,7 @@
 
 - name: Look for their directories
   inspect:
-    script: 'for path; do [ -e "$path" ] || printf "%s\n" "$path"; done'
+    script: 'for path; do [ -d "$path" ] || printf "%s\n" "$path"; done'
     argv: <%= kube_awaited_directories %>
   vars: { kube_awaited_directories: "<%= kubeAwaitedDirectories(kube_node_name, kube_awaited_claims, kube_awaited_volumes) %>" }
   when: kube_awaited_directories.length > 0

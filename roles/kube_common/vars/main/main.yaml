@@ -42,6 +42,9 @@ kube_own_runtime: <%= container_runtime === kube_distribution %>
 kube_kubelet_driver: <%= kubeKubeletDriver({ kube_kubelet }) %>
 kube_cgroup_driver: <%= kubeCgroupDriver({ cgroup_driver, kube_own_runtime, kube_kubelet_driver, kube_own_facts }) %>
 
+# The directory of this cluster's backups on the controller.
+kube_backups_dir: <%= kubeControllerPath(vars.backup_dir ?? (vars.inventory_dir ?? '.') + '/backups') %>/<%= cluster_context %>
+
 # The options of a drain, with the default time limit.
 kube_drain: "<%= ({ timeout: 300 * cluster_timeout_factor, ...cluster_drain }) %>"
 

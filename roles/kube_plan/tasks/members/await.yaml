@@ -1,13 +1,13 @@
 # These nodes must leave before the joins, but they stay Ready for a while after their hosts have gone down.
 - name: Refuse before the wait
-  when: "!toBool(vars.discard_volumes ?? false)"
+  when: "!kube_discards.discardVolumes"
   block:
     - include_role: { name: kube_cluster, tasks_from: volumes }
       vars: { kube_volumes_host: <%= kube_api_host %> }
 
     - name: Check that the repair loses no volume
       kube_refuse:
-        problems: "<%= kubeRepairLosses(kube_spec, { ...kube_state, volumes: kube_volume_list.volumes }, kubeFirstLeaving(kube_membership, kube_blocking_nodes)) %>"
+        problems: "<%= kubeRepairLosses(kube_spec, { ...kube_state, volumes: kube_volume_list.volumes }, kubeFirstLeaving(kube_membership, kube_blocking_nodes), kube_discards.discardClaims) %>"
         outcome: Nothing was changed
       run_once: true
 

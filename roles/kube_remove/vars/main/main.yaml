@@ -12,6 +12,8 @@ kube_holds_server: <%= kubeHoldsServer(kube_leaving_node, kube_removal, kube_sta
 kube_removal_drains: >-
   <%= kubeRemovalDrains({ kube_removal, kube_state, hostvars, kube_drain, cluster_drain_timeout }) %>
 kube_removal_cordons: <%= kubeRemovalCordons(kube_removal, kube_removal_drains) %>
+# The names of the PVs that the plan moves.
+kube_moving_volumes: <%= (vars.kube_volume_moves?.plan?.moves ?? []).flatMap(move => move.volumes) %>
 kube_passes_drain: <%= cluster_remove_force || toBool(vars.cluster_force_drain ?? false) %>
 kube_failed_drains: <%= kubeFailedDrains(vars.kube_drained, kube_passes_drain, vars.kube_undrained_readiness) %>
 kube_not_drained: <%= kube_failed_drains.names %>

@@ -18,6 +18,7 @@ export interface Metadata {
   readonly labels?: Labels
   readonly annotations?: Labels
   readonly ownerReferences?: readonly Owner[]
+  readonly finalizers?: readonly string[]
 }
 
 interface Item<Kind extends string> {
@@ -63,6 +64,7 @@ export interface Node extends Item<'Node'> {
     readonly conditions?: readonly Condition[]
     readonly addresses?: readonly { readonly address: string; readonly type?: string }[]
     readonly nodeInfo?: { readonly kubeletVersion?: string; readonly machineID?: string }
+    readonly allocatable?: Labels
     readonly images?: readonly { readonly names?: readonly string[] }[]
   }
 }
@@ -84,6 +86,26 @@ export interface Toleration {
   readonly effect?: string
 }
 
+/** A rule about the pods in the same node or zone. */
+export interface PodTerm {
+  readonly labelSelector?: Selector
+  readonly namespaces?: readonly string[]
+  readonly namespaceSelector?: Selector
+  readonly topologyKey: string
+}
+
+export interface Container {
+  readonly image?: string
+  readonly args?: readonly string[]
+  readonly env?: readonly { readonly name: string; readonly value?: string }[]
+  readonly resources?: { readonly requests?: Labels }
+  readonly livenessProbe?: {
+    readonly periodSeconds?: number
+    readonly timeoutSeconds?: number
+    readonly failureThreshold?: number
+  }
+}
+
 export interface PodSpec {
   readonly nodeName?: string
   readonly restartPolicy?: string
@@ -94,15 +116,18 @@ export interface PodSpec {
         readonly nodeSelectorTerms: readonly Term[]
       }
     }
+    readonly podAffinity?: { readonly requiredDuringSchedulingIgnoredDuringExecution?: readonly PodTerm[] }
+    readonly podAntiAffinity?: {
+      readonly requiredDuringSchedulingIgnoredDuringExecution?: readonly PodTerm[]
+    }
   }
   readonly tolerations?: readonly Toleration[]
   readonly hostNetwork?: boolean
-  readonly containers?: readonly {
-    readonly image?: string
-    readonly args?: readonly string[]
-    readonly env?: readonly { readonly name: string; readonly value?: string }[]
-  }[]
+  readonly containers?: readonly Container[]
+  readonly initContainers?: readonly Container[]
   readonly volumes?: readonly {
+    readonly name?: string
+    readonly ephemeral?: object
     readonly emptyDir?: object
     readonly hostPath?: object
     readonly persistentVolumeClaim?: { readonly claimName: string }
@@ -158,7 +183,8 @@ export interface Controller<Kind extends string> extends Item<Kind> {
   readonly spec?: {
     readonly replicas?: number
     readonly strategy?: { readonly type?: string }
-    readonly template?: { readonly spec?: PodSpec }
+    readonly template?: { readonly metadata?: { readonly labels?: Labels }; readonly spec?: PodSpec }
+    readonly volumeClaimTemplates?: readonly { readonly metadata: Metadata }[]
   }
   readonly status?: { readonly updatedReplicas?: number; readonly availableReplicas?: number }
 }
@@ -170,7 +196,7 @@ export interface Budget extends Item<'PodDisruptionBudget'> {
 
 export interface PersistentVolume extends Item<'PersistentVolume'> {
   readonly spec: {
-    readonly claimRef?: { readonly namespace?: string; readonly name: string }
+    readonly claimRef?: { readonly namespace?: string; readonly name: string; readonly uid?: string }
     readonly persistentVolumeReclaimPolicy?: string
     readonly nodeAffinity?: { readonly required?: { readonly nodeSelectorTerms: readonly Term[] } }
     readonly local?: { readonly path: string }
@@ -178,6 +204,10 @@ export interface PersistentVolume extends Item<'PersistentVolume'> {
     readonly csi?: { readonly driver: string; readonly volumeHandle: string }
   }
   readonly status?: { readonly phase?: string }
+}
+
+export interface Claim extends Item<'PersistentVolumeClaim'> {
+  readonly spec?: { readonly volumeName?: string }
 }
 
 export interface SigningRequest extends Item<'CertificateSigningRequest'> {
@@ -216,6 +246,7 @@ export interface Kinds {
   statefulsets: Controller<'StatefulSet'>
   poddisruptionbudgets: Budget
   persistentvolumes: PersistentVolume
+  persistentvolumeclaims: Claim
   networkpolicies: Item<'NetworkPolicy'>
   certificatesigningrequests: SigningRequest
   etcdsnapshotfiles: SnapshotFile
@@ -240,6 +271,7 @@ export const resources: { readonly [R in Resource]: readonly [Kinds[R]['kind'], 
   statefulsets: ['StatefulSet', 'apps/v1'],
   poddisruptionbudgets: ['PodDisruptionBudget', 'policy/v1'],
   persistentvolumes: ['PersistentVolume', 'v1'],
+  persistentvolumeclaims: ['PersistentVolumeClaim', 'v1'],
   networkpolicies: ['NetworkPolicy', 'networking.k8s.io/v1'],
   certificatesigningrequests: ['CertificateSigningRequest', 'certificates.k8s.io/v1'],
   etcdsnapshotfiles: ['ETCDSnapshotFile', 'k3s.cattle.io/v1'],

@@ -51,7 +51,9 @@ export function applicationOutages({ state, isSingleNode }: Cluster, batches: re
   // A node that joins may suit any workload.
   const hasJoins = batches.some(({ turns }) => turns.some(({ action }) => action === 'join'))
   const byNode = new Map<string, Set<Placement>>()
-  for (const workload of state.workloads ?? [])
+  // The line of a move says that its pod stops.
+  const moved = new Set(state.moves?.moves.flatMap(({ workloads }) => workloads))
+  for (const workload of (state.workloads ?? []).filter(({ name }) => !moved.has(name)))
     for (const { node } of workload.pods) byNode.getOrInsertComputed(node, () => new Set()).add(workload)
   const found = new Map<Outage, Set<string>>()
   const gone = new Set<string>()

@@ -112,6 +112,7 @@ export interface Patient {
     readonly cordoned: boolean
     /** Whether the last check of its pod network has not passed. */
     readonly unchecked?: boolean
+    readonly movesVolumes?: boolean
     /** The value of its label `tsplay.dev/skipped`: a `Lack`. */
     readonly lacks?: string | null
     /** The operation of tsplay that has cordoned it. */

@@ -78,13 +78,15 @@ function upgrades(state: Case): Diagnosis[] {
 }
 
 /**
- * Names the unfinished joins, restarts, upgrades and removals, and a restore that has only stopped nodes.
+ * Names the unfinished joins, restarts, upgrades, removals and moves of volumes, and a restore that has only stopped nodes.
  * @param faulty the hosts with a fault that would stop their start again
  */
 export function unfinishedChanges(state: Case, faulty: readonly string[]): Diagnosis[] {
   const { halfway = {}, spare = [] } = state
   const stopped = Object.keys(halfway).filter((host) => halfway[host] === 'restore')
+  const moving = namesOf(state.hosts.filter(({ node }) => node?.movesVolumes))
   const others = [
+    ...unfinished('a move or a restore of volumes', moving, playbook(state, 'Finish or undo it', 'cluster')),
     ...removals(state),
     ...upgrades(state),
     ...unfinished(

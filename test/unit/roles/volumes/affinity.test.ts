@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
+import { isZonal, meetsAffinity, namedNodes } from '../../../../roles/lib/kubernetes/affinity.js'
 import type { Term } from '../../../../roles/lib/kubernetes/api/kinds.js'
-import { isZonal, meetsAffinity, namedNodes } from '../../../../roles/lib/volumes/affinity.js'
 
 const needs = (key: string, operator = 'In', ...values: string[]) => ({ key, operator, values })
 const node = { name: 'a', labels: { size: '5', disk: 'ssd' } }

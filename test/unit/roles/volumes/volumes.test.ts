@@ -1,10 +1,11 @@
 import { describe, expect, it } from 'vitest'
+import { kubeVolumeLoss } from '../../../../roles/kube_cluster/functions/volumes.js'
+import { meetsAffinity } from '../../../../roles/lib/kubernetes/affinity.js'
 import type { PersistentVolume } from '../../../../roles/lib/kubernetes/api/kinds.js'
 import { beyondSize } from '../../../../roles/lib/membership/pool-sizes.js'
 import { volumeLines } from '../../../../roles/lib/membership/reset-volumes.js'
 import { planScale } from '../../../../roles/lib/membership/scale.js'
-import { meetsAffinity } from '../../../../roles/lib/volumes/affinity.js'
-import { describeVolume, lossCounter, lossProblem, lostVolumes } from '../../../../roles/lib/volumes/loss.js'
+import { describeVolume, lossCounter, lostVolumes } from '../../../../roles/lib/volumes/loss.js'
 import { type Replica, volumesOf } from '../../../../roles/lib/volumes/volumes.js'
 
 const hostname = 'kubernetes.io/hostname'
@@ -121,10 +122,10 @@ describe('a volume with a node affinity', () => {
   )
 
   it('is a reason to refuse only if it is lost', () => {
-    expect(lossProblem(volumesOf([local('orders', 'a')], [], abc))).toContain(
+    expect(kubeVolumeLoss(volumesOf([local('orders', 'a')], [], abc), ['a'])).toContain(
       'would be lost: shop/orders on a',
     )
-    expect(lossProblem([])).toBeUndefined()
+    expect(kubeVolumeLoss(volumesOf([local('orders', 'a')], [], abc), ['b'])).toBeNull()
   })
 
   it('for a zone is lost with the last node of the zone', () => {

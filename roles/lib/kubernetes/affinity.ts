@@ -1,4 +1,4 @@
-import type { Requirement, Term } from '../kubernetes/api/kinds.js'
+import type { Requirement, Term } from './api/kinds.js'
 
 interface Labelled {
   readonly name: string
