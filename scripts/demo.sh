@@ -1,5 +1,6 @@
 #!/bin/sh
-# npm run demo: starts lab hosts, creates a cluster on them, scales a pool, resets a node, and repairs a reinstalled worker.
+# npm run demo: starts lab hosts, creates a cluster on them, scales down a node that has a volume, resets a node, and repairs a
+# reinstalled worker.
 # Select the distribution with --k3s FOLDER|VERSION|stand-in or --kubeadm. Default: the first available of k3s, kubeadm, stand-in.
 set -eu
 release=v1.37.4+k3s1
@@ -64,17 +65,42 @@ tsplay -i .lab/inventory.yaml cluster.yaml
 heading '5. Its status'
 tsplay status -i .lab/inventory.yaml
 
-heading '6. A smaller pool, which stays small'
+heading '6. Both agents have a volume. The pool shrinks, and stays small; the volume of the node that leaves moves'
+on() { npx tsx test/lab/cli.ts ssh "$1" "sudo sh -c '$2'"; }
+storage=/var/lib/rancher/k3s/storage
+if [ "$k3s" = kubeadm ]; then storage=/opt/local-path-provisioner; fi
+for number in 1 2; do
+  # The lab may lack the image of the provisioner, so the demo writes what that would.
+  on "agent-$number" "mkdir -p $storage/pvc-$number && echo written on agent-$number >$storage/pvc-$number/note"
+  on server-1 "$kubectl apply -f - <<END
+apiVersion: v1
+kind: PersistentVolume
+metadata:
+  name: pvc-$number
+  annotations: { pv.kubernetes.io/provisioned-by: rancher.io/local-path }
+spec:
+  capacity: { storage: 1Gi }
+  accessModes: [ReadWriteOnce]
+  claimRef: { namespace: default, name: notes-$number }
+  local: { path: $storage/pvc-$number }
+  nodeAffinity: { required: { nodeSelectorTerms: [matchExpressions: [{ key: kubernetes.io/hostname, operator: In, values: [agent-$number] }]] } }
+END"
+done
 tsplay scale --pool agent --replicas 1 --yes -i .lab/inventory.yaml
+on agent-1 "hostname; cat $storage/pvc-2/note"
 tsplay -i .lab/inventory.yaml cluster.yaml
 
-heading '7. A lab node is reset, and comes back fresh'
-tsplay reset agent-1 --rejoin --yes -i .lab/inventory.yaml
-
-heading '8. A worker is reinstalled: status names the remedy, and the worker returns'
+heading '7. A worker is reinstalled: status names the remedy, and the worker returns with the volumes of a backup'
+tsplay backup --keep-backups 1 -i .lab/inventory.yaml
+for backup in .lab/backups/*/*Z; do :; done
 npx tsx test/lab/cli.ts fresh agent-1
 tsplay status -i .lab/inventory.yaml
-tsplay apply --yes -i .lab/inventory.yaml
+tsplay apply --discard-volumes --yes -i .lab/inventory.yaml
+tsplay restore "$backup" --volumes missing -i .lab/inventory.yaml </dev/null
+on agent-1 "cat $storage/pvc-*/note"
+
+heading '8. A lab node is reset, and comes back fresh'
+tsplay reset agent-1 --rejoin --yes -i .lab/inventory.yaml
 
 heading '9. The nodes, as a server sees them'
 npx tsx test/lab/cli.ts ssh server-1 "sudo $kubectl get nodes"

@@ -59,10 +59,6 @@
   import_playbook: shared/api-vip.yaml
   when: kube_operation.changes === 'all'
 
-- name: Keep pods from starting on the missing volumes of joining hosts
-  import_playbook: shared/missing-volumes.yaml
-  when: "['all', 'joins'].includes(kube_operation.changes)"
-
 - name: Create, join, restart and upgrade the nodes
   import_playbook: <%= kube_distribution %>/nodes.yaml
   when: kube_operation.changes !== 'none'

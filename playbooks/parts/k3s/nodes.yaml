@@ -34,6 +34,9 @@
 - import_playbook: create.yaml
   when: *all
 
+- import_playbook: ../shared/missing-volumes.yaml
+  when: kube_operation.changes !== 'version'
+
 - name: Save the data before an upgrade
   vars: { kube_phase: k3s-snapshot }
   hosts: <%= kube_phase_hosts %>

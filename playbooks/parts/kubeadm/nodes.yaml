@@ -38,6 +38,9 @@
     - include_role: { name: kubeadm_etcd, tasks_from: firewall }
       when: *joins
 
+- import_playbook: ../shared/missing-volumes.yaml
+  when: kube_operation.changes !== 'version'
+
 - import_playbook: join.yaml
   when: kube_operation.changes !== 'version'
 

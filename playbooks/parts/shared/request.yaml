@@ -10,7 +10,7 @@
     - name: node
       prompt: Name of the node to remove
       private: false
-      when: kube_operation.removes === 'named' && vars.node === undefined
+      when: kube_operation.removes === 'named' && kube_operation.reset !== 'restore' && vars.node === undefined
   roles: [kube_cluster]
   tasks:
     - name: Store the names of the nodes

@@ -1,11 +1,12 @@
 import { ModuleFailure, z } from 'tsplay'
 import { refusal, sha256 } from 'tsplay/kit'
 import { movingLabel } from '../cluster/marks.js'
-import { create, patch, remove } from '../kubernetes/api/change.js'
+import { create, patch } from '../kubernetes/api/change.js'
 import type { PersistentVolume } from '../kubernetes/api/kinds.js'
 import { list } from '../kubernetes/api/list.js'
 import type { Client } from '../kubernetes/client.js'
 import { isProvisioned, placedOn } from './provisioned.js'
+import { deleteVolume } from './switch.js'
 
 /*
  * The record of a move is a PV that no claim can bind. So whoever lists the volumes also sees those whose PV is being replaced.
@@ -129,6 +130,6 @@ export async function releaseNodes(client: Client, only?: readonly string[]): Pr
 }
 
 export async function deleteRecord(client: Client, record: MoveRecord): Promise<void> {
-  await remove(client, 'persistentvolumes', { names: [nameOf(record)], waits: true })
+  await deleteVolume(client, nameOf(record))
   await releaseNodes(client, [record.from, record.to.node])
 }

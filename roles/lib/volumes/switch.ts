@@ -18,18 +18,23 @@ const setPolicy = (client: Client, { metadata }: PersistentVolume, policy: strin
 const identityOf = (volume: PersistentVolume): string =>
   `${pinOf(volume)?.values} ${volume.spec.claimRef?.uid}`
 
+/** Deletes a PV at once, also if it is bound. */
+export async function deleteVolume(client: Client, name: string): Promise<void> {
+  const names = [name]
+  await remove(client, 'persistentvolumes', { names })
+  // A finalizer that is removed before the deletion returns. A PV without a claim is gone by now.
+  await patch(client, 'persistentvolumes', { names }, { metadata: { finalizers: null } }).catch(
+    onFailure(() => undefined),
+  )
+}
+
 /** The node affinity of a PV cannot be edited. With another policy than Retain, a new PV whose PVC is gone would lose its directory. */
 async function replace(client: Client, wanted: PersistentVolume): Promise<void> {
-  const names = [wanted.metadata.name]
   const live = await find(client, 'persistentvolumes', wanted.metadata.name)
   if (live && !live.metadata.deletionTimestamp && identityOf(live) === identityOf(wanted)) return
   if (live) {
     if (live.spec.persistentVolumeReclaimPolicy !== 'Retain') await setPolicy(client, live, 'Retain')
-    await remove(client, 'persistentvolumes', { names })
-    // A finalizer that is removed before the deletion returns. A PV without a claim is gone by now.
-    await patch(client, 'persistentvolumes', { names }, { metadata: { finalizers: null } }).catch(
-      onFailure(() => undefined),
-    )
+    await deleteVolume(client, live.metadata.name)
   }
   await create(client, [{ ...wanted, spec: { ...wanted.spec, persistentVolumeReclaimPolicy: 'Retain' } }])
 }

@@ -256,7 +256,7 @@ if (isSlow)
       }
       await sh('server-1', `echo '${JSON.stringify(volume)}' | k3s kubectl apply -f -`)
       setHosts(['server-1'], ['agent-2'])
-      expect(failures(await attempt(['--yes', '--prune']))).toContain('discard_volumes')
+      expect(failures(await attempt(['--yes', '--prune']))).toContain('discard_claims')
       expect(await isInstalled('agent-2')).toBe(false)
       await kubectl('delete pv data')
     })

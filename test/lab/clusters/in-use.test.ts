@@ -188,7 +188,7 @@ describe('a reinstalled host', () => {
     await expect.poll(nodes).toContain('agent-2 NotReady')
     for (const playbook of ['scale', 'cluster'])
       expect(await refusal(playbook)).toMatch(
-        /worker2 has no installation.*shop\/logs on agent-2.*discard_volumes/,
+        /worker2 has no installation.*shop\/logs on agent-2.*discard_claims=shop\/logs/,
       )
   })
 
@@ -196,7 +196,7 @@ describe('a reinstalled host', () => {
     await k3s.sh('agent-2', 'hostname green')
     await succeed('scale')
     expect(await refusal('scale', 'prune=true')).toContain('would be lost: shop/logs on agent-2.')
-    await succeed('remove-node', 'node=agent-2', 'discard_volumes=true')
+    await succeed('remove-node', 'node=agent-2', 'discard_claims=shop/logs')
     expect(await nodes()).toEqual(['blue Ready', 'green Ready', 'red Ready', 'white Ready'])
     expect((await k3s.sh('agent-2', 'systemctl is-active k3s-agent')).code).toBe(0)
   })
@@ -220,7 +220,7 @@ describe('a node with a volume', () => {
     ['replace', 'pool=agent', 'old=worker3', 'replicas=2'],
   ])('is refused by %s.yaml with the name of the claim', async (playbook, ...words) => {
     expect(await refusal(playbook, ...words)).toMatch(
-      /would be lost: shop\/orders on blue\..*discard_volumes=true/,
+      /would be lost: shop\/orders on blue\..*discard_claims=shop\/orders/,
     )
   })
 
@@ -235,7 +235,7 @@ describe('a node with a volume', () => {
 
   it('is named by a backup', async () => {
     const { output } = await succeed('backup', 'sqlite=stop', `backup_dir=${lab.dir}/in-use-backups`)
-    expect(output).toMatch(/no volume data.*shop\/orders on blue/)
+    expect(output).toMatch(/no volume data.*not included.*shop\/orders on blue/s)
   })
 
   it('leaves with discard_volumes, and the plan names the loss', async () => {

@@ -12,9 +12,6 @@ export const claim = 'data-ledger-0'
 const nodePort = 30070
 
 /** It acknowledges a number once that is on the disk. */
-const add =
-  '#!/bin/sh\\necho $QUERY_STRING | dd of=/data/records oflag=append conv=notrunc,fsync && echo && echo ok'
-
 const manifest = (image: string): string => `
 apiVersion: v1
 kind: Service
@@ -39,7 +36,10 @@ spec:
             - -ec
             - |
               mkdir -p /tmp/cgi-bin
-              printf '${add}' >/tmp/cgi-bin/add
+              cat >/tmp/cgi-bin/add <<'ADD'
+              #!/bin/sh
+              echo $QUERY_STRING | dd of=/data/records oflag=append conv=notrunc,fsync && printf '\\r\\nok'
+              ADD
               chmod +x /tmp/cgi-bin/add
               ln -s /data/records /tmp/records
               trap exit TERM

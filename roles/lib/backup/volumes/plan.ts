@@ -5,7 +5,7 @@ import { claimsOf, fullName, readinessOf } from '../../kubernetes/api/fields.js'
 import type { Claim, Lease } from '../../kubernetes/api/kinds.js'
 import { list } from '../../kubernetes/api/list.js'
 import { type Look, lookAtNodes } from '../../volumes/copy/look.js'
-import { hasStarted } from '../../volumes/move/pods.js'
+import { isRunning } from '../../volumes/move/pods.js'
 import { type Load, Placer, placeOf } from '../../volumes/place/choose.js'
 import { type Group, groupsOf } from '../../volumes/place/groups.js'
 import { type Located, readStorage, readSurvey, type Survey } from '../../volumes/place/survey.js'
@@ -203,7 +203,7 @@ export function planRepairs(
       kib: sumBy(volumes, ({ saved }) => saved!.copy!.kib),
     }
     const bare = pods.find(
-      (pod) => !pod.metadata.ownerReferences?.length && hasStarted(pod) && working.includes(nodeOf(pod)),
+      (pod) => !pod.metadata.ownerReferences?.length && isRunning(pod) && working.includes(nodeOf(pod)),
     )
     const stays = volumes.some(({ replaces }) => replaces) || (working.includes(node!) && looks.has(node!))
     const to = bare

@@ -8,7 +8,7 @@ import { find } from '../../kubernetes/api/list.js'
 import type { Client } from '../../kubernetes/client.js'
 import { allEnded, progressOf } from '../../volumes/copy/pipe.js'
 import { releasePaths } from '../../volumes/hold.js'
-import { type Ending, hasStarted, stopPods } from '../../volumes/move/pods.js'
+import { type Ending, isRunning, stopPods } from '../../volumes/move/pods.js'
 import { relocate } from '../../volumes/move/relocate.js'
 import { directoryOf, volumeNames } from '../../volumes/provisioned.js'
 import type { Workplace } from '../../volumes/workplace.js'
@@ -37,7 +37,7 @@ async function revive(client: Client, { manifest, saved }: Candidate): Promise<P
 /** A pod that waits for its directory is replaced, because the kubelet retries only after up to two minutes. */
 function endingOf(pod: Pod, { to }: Repair, working: readonly string[]): Ending {
   if (!working.includes(nodeOf(pod))) return 'force'
-  if (!pod.metadata.ownerReferences?.length && !hasStarted(pod) && nodeOf(pod) === to.node) return 'stays'
+  if (!pod.metadata.ownerReferences?.length && !isRunning(pod) && nodeOf(pod) === to.node) return 'stays'
   return { ...evictionOptions(null), disable_eviction: !isReady(pod) }
 }
 

@@ -32,7 +32,10 @@ const namespaceOf = (claims: readonly string[]): string => claims[0]!.split('/')
 const mounts = (pod: Pod, claims: readonly string[]): boolean =>
   !hasEnded(pod) && claimsOf(pod).some((claim) => claims.includes(claim))
 
-export const hasStarted = (pod: Pod): boolean =>
+export const isRunning = (pod: Pod): boolean =>
+  containersOf(pod).some(({ containerID, state }) => containerID && !state?.waiting && !state?.terminated)
+
+const hasStarted = (pod: Pod): boolean =>
   containersOf(pod).some(({ containerID, restartCount }) => containerID || restartCount)
 
 /** Lists the pods that have a node, and mount one of these PVCs of a namespace. @throws ModuleFailure */

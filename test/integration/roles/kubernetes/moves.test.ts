@@ -116,19 +116,17 @@ async function application() {
   async function run(module: string, args: object = {}, killAt = Infinity): Promise<number> {
     let changes = 0
     const mortal = (host: ApplyHost): ApplyHost => {
-      const step = (isChange: boolean) => {
+      const step = async (isChange: boolean) => {
         if (isChange) changes += 1
         if (changes >= killAt) throw new Killed()
       }
+      // The controllers work while tsplay waits.
+      const wait = () => reconcile().then(() => host.query({ body: ':' }))
       return {
         ...host,
-        run: async (script) => (step(!script.repeatable), host.run(script)),
-        stream: async (script, pipes) => (step(!script.repeatable), host.stream!(script, pipes)),
-        // The controllers work while tsplay waits.
-        query: async (script) => (
-          step(false),
-          script.vars?.pause ? reconcile().then(() => host.query({ body: ':' })) : host.query(script)
-        ),
+        run: (script) => step(!script.repeatable).then(() => host.run(script)),
+        stream: (script, pipes) => step(!script.repeatable).then(() => host.stream!(script, pipes)),
+        query: (script) => step(false).then(() => (script.vars?.pause ? wait() : host.query(script))),
         peer: (other) => mortal(nodes.host(other)),
       }
     }

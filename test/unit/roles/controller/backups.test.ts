@@ -70,6 +70,7 @@ it('prunes only the backups and leftovers of this cluster, also those with a for
   expect(planPruning({ directories, newest: backupName(5), identity, keep: 2, now })).toEqual({
     expired: [backupName(1), ...leftovers],
     foreign: [backupName(2), backupName(3)],
+    needed: [],
   })
 })
 
@@ -83,6 +84,7 @@ it('prunes nothing if the cluster of the new backup is unknown', () => {
   expect(planPruning({ directories, newest: backupName(3), identity: null, keep: 1, now: 0 })).toEqual({
     expired: [],
     foreign: [1, 2].map(backupName),
+    needed: [],
   })
 })
 
