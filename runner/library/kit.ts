@@ -3,6 +3,7 @@
 export { commandLine, commandText, optionText } from '../advice.js'
 export { creation, deletion, execution, type Phrase, phraseTexts } from '../changes.js'
 export {
+  createReadStream,
   existsSync,
   markInput,
   readdir,
@@ -12,7 +13,6 @@ export {
   stat,
   statSync,
 } from '../disk.js'
-export { createLimit } from '../engine/limits.js'
 export { didYouMean, editDistance } from '../errors.js'
 export {
   cidrContains,
@@ -32,6 +32,7 @@ export { markVolatile } from '../expression/variable-cache.js'
 export { versionCompare } from '../expression/versions.js'
 export { amount, hostList, hostRanges } from '../host-ranges.js'
 export { isMapping } from '../json.js'
+export { createLimit } from '../limits.js'
 export { command } from '../modules/commands/command.js'
 export { runScript } from '../modules/commands/script.js'
 export type { Outline, OutlineChange, OutlineInput } from '../modules/control/outline.js'

@@ -47,6 +47,7 @@ const layers = [
   'host-ranges.ts',
   'json.ts',
   'sum.ts',
+  'limits.ts',
   'version.ts',
   'run-names.ts',
   'syntax',

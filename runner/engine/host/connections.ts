@@ -1,5 +1,6 @@
 import { setMaxListeners } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { createLimit } from '../../limits.js'
 import { abortable } from '../../transport/abortable.js'
 import {
   ConnectError,
@@ -8,7 +9,6 @@ import {
   type Target,
   type Transport,
 } from '../../transport/transport.js'
-import { createLimit } from '../limits.js'
 
 /** One connection per host and target, opened on first use and reused for the whole run. */
 export interface Connections {

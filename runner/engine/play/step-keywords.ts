@@ -1,4 +1,5 @@
 import { EvaluationError } from '../../expression/compiled.js'
+import { createLimit, type Limit } from '../../limits.js'
 import { dialectOf } from '../../playbook/dialect.js'
 import { keywordValue } from '../../playbook/keyword-values.js'
 import type { Keywords, Meta, RoleInfo, Task } from '../../playbook/plays.js'
@@ -6,7 +7,6 @@ import type { Layer } from '../../vars/layers.js'
 import type { HostScope } from '../../vars/scope.js'
 import type { Batch, Run } from '../context.js'
 import type { HostRun } from '../host/host.js'
-import { createLimit, type Limit } from '../limits.js'
 import { taskScope } from '../variables/scope.js'
 import type { Step } from './walk.js'
 

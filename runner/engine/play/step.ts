@@ -1,4 +1,5 @@
 import type { HostTaskResult, TaskInfo, TaskStatus } from '../../events.js'
+import type { Limit } from '../../limits.js'
 import { factModules } from '../../modules/facts/groups.js'
 import { dialectOf } from '../../playbook/dialect.js'
 import type { Include, Meta, Task } from '../../playbook/plays.js'
@@ -14,7 +15,6 @@ import {
   updateHost,
 } from '../host/host.js'
 import { countResult } from '../host/stats.js'
-import type { Limit } from '../limits.js'
 import { fingerprintOf } from '../resume/fingerprint.js'
 import { notify } from '../task/handlers.js'
 import { failedItem } from '../task/item.js'

@@ -19,7 +19,7 @@ export const shell = (cwd: string, script: string, env = {}): string =>
   })
 
 /** Returns nodes whose scripts run on this machine, each with its own directory in place of `volumesDir`. */
-export function localNodes() {
+export function localNodes(argv: readonly string[] = ['sh']) {
   const top = mkdtempSync(join(tmpdir(), 'tsplay-nodes-'))
   onTestFinished(() => void shell('/', `chmod -R u+rwX ${top}; rm -rf ${top}`))
   const pathOn = (node: string, path: string) => path.replaceAll(volumesDir, join(top, node))
@@ -33,7 +33,7 @@ export function localNodes() {
     },
     /** @param disk the node whose directory it uses */
     host(name: string, disk = name): ApplyHost {
-      const host = localHost(['sh'], { ...process.env, LC_ALL: 'C' })
+      const host = localHost(argv, { ...process.env, LC_ALL: 'C' })
       const moved = (script: Script): Script => ({
         ...script,
         vars: Object.fromEntries(

@@ -72,7 +72,7 @@ it.each([
   ['upgrade 1.34.1 1.34.2', 'takes one VERSION'],
   ['reboot --node=', 'needs a value'],
   ['reboot ,', 'needs a value'],
-  ['remove-node a --discard', 'did you mean --discard-volumes?'],
+  ['remove-node a --discard', 'did you mean --discard-volumes or --discard-volume?'],
   ['apply --prune-nodes', 'did you mean --prune?'],
   ['reboot --drain --no-drain', 'cannot be used together'],
   ['reboot --batch half', 'a number or a percentage'],

@@ -82,6 +82,14 @@ const testedElsewhere: Readonly<Record<string, readonly [why: string, test: stri
       'kubeadm_status_info',
     ].map((name) => [name, ['a cluster', 'test/integration/roles/kubernetes/api.test.ts'] as const]),
   ),
+  ...Object.fromEntries(
+    [
+      'kube_provisioned_volumes',
+      ...['backup', 'check', 'restore', 'hold', 'move', 'plan', 'settle'].map(
+        (name) => `kube_volume_${name}`,
+      ),
+    ].map((name) => [name, ['a cluster', 'test/integration/roles/kubernetes/moves.test.ts'] as const]),
+  ),
   k3s_leave: ['a cluster', 'test/processes/roles/k3s-leave.test.ts'],
   k3s_stalled_cache: ['a cluster', 'test/processes/roles/stalled-cache.test.ts'],
   k3s_docker_cluster: ['Docker', 'test/lab/modules/docker.test.ts'],

@@ -1,7 +1,10 @@
-import { existsSync, readdirSync } from 'node:fs'
+import { existsSync, mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs'
+import { join } from 'node:path'
 import { beforeAll, expect, it } from 'vitest'
 import { pathOf } from '../../../../roles/lib/volumes/provisioned.js'
-import type { ApplyHost } from '../../../../runner/modules/kit/module.js'
+import type { ApplyHost, ResultFields } from '../../../../runner/modules/kit/module.js'
+import type { Script } from '../../../../runner/transport/transport.js'
+import { shellNames } from '../../../lab/modules/shells.js'
 import { isSlow } from '../../../slow.js'
 import { hasKubernetes } from '../../../support/api-server.js'
 import { localController, runModule } from '../../../support/cases.js'
@@ -56,9 +59,9 @@ class Killed extends Error {}
 let count = 0
 
 /** Creates a StatefulSet whose pod has written a record into a volume on the node a. Each pod writes one more when it ends. */
-async function application() {
+async function application(shell = ['dash']) {
   const name = `db${++count}`
-  const nodes = localNodes()
+  const nodes = localNodes(shell)
   const volume = provisionedVolume(`default/${name}`, 'a', { parent: volumesDir })
   const path = pathOf(volume)!
   const template = {
@@ -82,7 +85,7 @@ async function application() {
     ...{ apiVersion: 'apps/v1', kind: 'StatefulSet', metadata: { name } },
     spec: { selector: { matchLabels: { name } }, template },
   })
-  const state = { written: '', onB: 'ready' as keyof typeof states }
+  const state = { written: '', result: {} as ResultFields, onB: 'ready' as keyof typeof states }
   const write = (node: string) => {
     state.written += `${node}\n`
     nodes.sh(node, path, `echo ${node} >>records`)
@@ -112,36 +115,40 @@ async function application() {
     if (status === 'ready') write(nodeName)
   }
   await reconcile()
-  /** Runs a module. The run dies before its change number `killAt`. Returns the number of its changes. */
-  async function run(module: string, args: object = {}, killAt = Infinity): Promise<number> {
-    let changes = 0
+  /** Runs a module. The run dies before its change number `killAt`. Returns the arguments of its changes. */
+  async function run(module: string, args: object = {}, killAt = Infinity): Promise<string[]> {
+    const changes: string[] = []
     const mortal = (host: ApplyHost): ApplyHost => {
-      const step = async (isChange: boolean) => {
-        if (isChange) changes += 1
-        if (changes >= killAt) throw new Killed()
+      const step = async (script?: Script) => {
+        if (script && !script.repeatable) changes.push(JSON.stringify(script.vars))
+        if (changes.length >= killAt) throw new Killed()
       }
       // The controllers work while tsplay waits.
       const wait = () => reconcile().then(() => host.query({ body: ':' }))
       return {
         ...host,
-        run: (script) => step(!script.repeatable).then(() => host.run(script)),
-        stream: (script, pipes) => step(!script.repeatable).then(() => host.stream!(script, pipes)),
-        query: (script) => step(false).then(() => (script.vars?.pause ? wait() : host.query(script))),
+        run: (script) => step(script).then(() => host.run(script)),
+        stream: (script, pipes) => step(script).then(() => host.stream!(script, pipes)),
+        query: (script) => step().then(() => (script.vars?.pause ? wait() : host.query(script))),
         peer: (other) => mortal(nodes.host(other)),
       }
     }
-    const host = mortal(localHost(['dash'], api.env()))
-    await runModule(
+    const server = localHost(['dash'], api.env())
+    const host = { ...server, ...mortal(module === 'kube_volume_hold' ? nodes.host('a') : server) }
+    const common = { sites, kubectl: 'kubectl', wait: 5 }
+    const { shape } = findModule(module)!.args as unknown as { shape: object }
+    const { fields } = await runModule(
       findModule(module)!,
-      { sites, kubectl: 'kubectl', wait: 5, ...args },
+      { ...Object.fromEntries(Object.entries(common).filter(([key]) => key in shape)), ...args },
       { host, controller: localController(api.home()) },
       true,
     )
+    state.result = fields
     return changes
   }
   const holders = () => ['a', 'b'].filter((node) => existsSync(nodes.pathOn(node, path)))
   return {
-    ...{ name, state, run, reconcile, holders, nodeOfVolume },
+    ...{ name, path, nodes, state, run, reconcile, holders, nodeOfVolume },
     writeOn: (node: string) => write(node),
     /** Expects that only the node of the PV has the directory, with all records, and that nothing else is left. */
     async expectSettled(): Promise<string> {
@@ -165,14 +172,45 @@ async function application() {
   }
 }
 
+it.each(shellNames)('backs a volume up, brings it back and moves it, under %s', async (shell) => {
+  const { name, path, nodes, state, run, expectSettled } = await application(
+    shell === 'busybox' ? [shell, 'ash'] : [shell],
+  )
+  const backup = mkdtempSync(join(nodes.top, 'backup-'))
+  await run('kube_volume_backup', { backup, hosts: ['a', 'b'] })
+  const { failures } = state.result
+  await run('kube_volume_plan', { request: { leaving: ['a'], drained: ['a'] } })
+  // This shell prefers its own tar.
+  if (shell === 'busybox')
+    return expect([failures, state.result.plan]).toEqual([
+      [`the backup lacks default/${name}: a lacks GNU tar`],
+      { moves: [], obstacles: { [`pvc-${name}`]: 'a lacks GNU tar' } },
+    ])
+  expect([failures, state.result.plan]).toMatchObject([[], { moves: [{ from: 'a', to: 'b' }] }])
+
+  rmSync(nodes.pathOn('a', path), { recursive: true })
+  await api.setStatus(`pod/${name}-0`, { ...states.waiting, phase: 'Pending' })
+  await run('kube_provisioned_volumes')
+  expect(state.result.volumes).toMatchObject([{ path }])
+  await run('kube_volume_hold', { paths: [path] })
+  expect(statSync(nodes.pathOn('a', path)).isFile()).toBe(true)
+  await run('kube_volume_check', { backup, hosts: ['a', 'b'] })
+  expect(state.result.missing).toMatchObject([{ name: `volume default/${name}` }])
+  await run('kube_volume_restore', { backup, scope: 'missing' })
+  expect(await expectSettled()).toBe('a')
+  await run('kube_volume_move', request)
+  expect(await expectSettled()).toBe('b')
+})
+
 it('loses no record if the run is killed before any of its changes', { timeout: 0 }, async () => {
   const whole = await application()
   const changes = await whole.run('kube_volume_move', request)
   expect(await whole.expectSettled()).toBe('b')
-  const all = Array.from({ length: changes }, (_, at) => at + 1)
+  const all = changes.map((_, at) => at + 1)
   const ends: string[] = []
-  // The quick points are the two moments without a PV.
-  for (const killAt of isSlow ? all : [14, changes - 8]) {
+  const withoutVolume = all.filter((number) => /pvc-.*finalizers\W+null/.test(changes[number - 2] ?? ''))
+  expect(withoutVolume).toHaveLength(2)
+  for (const killAt of isSlow ? all : withoutVolume) {
     const { run, reconcile, expectSettled } = await application()
     await expect(run('kube_volume_move', request, killAt)).rejects.toThrow(Killed)
     await reconcile()

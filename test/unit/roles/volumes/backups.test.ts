@@ -23,7 +23,7 @@ describe('a restore', () => {
     claim: 'shop/orders',
     node: 'a',
     pv: orders,
-    pvc: claimFor('shop/orders'),
+    pvc: { ...claimFor('shop/orders'), spec: {} },
     directory: '/backup',
     copy,
   }
