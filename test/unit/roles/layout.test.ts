@@ -35,7 +35,7 @@ describe('a run loads only the files of its distribution', () => {
 
   it('loads kubeadm for a kubespray inventory', () => {
     const read = filesRead('backup.yaml', { 'inventory.yaml': 'kube_control_plane: { hosts: { a: {} } }\n' })
-    expect(read.filter((path) => /parts\/.*backup/.test(path))).toEqual([
+    expect(read.filter((path) => /parts\/.*\/backup/.test(path))).toEqual([
       'playbooks/parts/kubeadm/backup.yaml',
     ])
   })
@@ -43,7 +43,7 @@ describe('a run loads only the files of its distribution', () => {
   it('loads both distributions for a user playbook, because it may change the inventory', () => {
     const site = `- import_playbook: ${root}/playbooks/backup.yaml\n`
     const read = filesRead('site.yaml', { 'inventory.yaml': inventoryWith(''), 'site.yaml': site })
-    expect(read.filter((path) => /parts\/.*backup/.test(path))).toHaveLength(2)
+    expect(read.filter((path) => /parts\/.*\/backup/.test(path))).toHaveLength(2)
   })
 })
 
