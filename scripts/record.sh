@@ -1,10 +1,10 @@
 #!/bin/sh
 # npm run record [-- --new] [FILE…]: runs ansible-core and saves its results in test/recorded as reference output for the tests.
-# Requires Python 3.14, and a lab for the module tests. --new records only new or changed cases; FILE selects the tests.
+# Requires Python 3.15, and a lab for the module tests. --new records only new or changed cases; FILE selects the tests.
 set -eu
 export TSPLAY_SLOW=1
 cd "$(dirname "$0")/.."
-version=2.19
+version=2.22
 environment=${TSPLAY_ANSIBLE:-$PWD/.lab/ansible-$version}
 [ -x "$environment/bin/ansible" ] || {
   python3 -m venv "$environment"

@@ -6,16 +6,16 @@ cd "$(dirname "$0")/.."
 
 if cmp -s scripts/setup-ansible.sh .lab-ansible/installed; then exit 0; fi
 rm -rf .lab-ansible
-if ! python3 -c 'import sys; sys.exit(sys.version_info[:2] != (3, 14))' || ! python3 -m venv .lab-ansible; then
-  echo 'missing: python3 must be Python 3.14 with venv, for ansible-core 2.19. pyenv and uv read that from .python-version' >&2
+if ! python3 -c 'import sys; sys.exit(sys.version_info < (3, 15))' || ! python3 -m venv .lab-ansible; then
+  echo 'missing: python3 must be Python 3.15 with venv. pyenv and uv read that from .python-version' >&2
   exit 1
 fi
 
 python=.lab-ansible/bin/python
 export PIP_DISABLE_PIP_VERSION_CHECK=1
-"$python" -m pip install --quiet --no-compile ansible-core==2.19.15 ruff==0.17.8 mypy==2.5.0
+"$python" -m pip install --quiet --no-compile ansible-core==2.22.1 ruff==0.17.9 mypy==2.5.0
 # The package ansible has ninety collections; unpacking all of them would take longer than the tests.
-"$python" -m pip download --quiet --no-deps --dest .lab-ansible ansible==12.3.0
+"$python" -m pip download --quiet --no-deps --dest .lab-ansible ansible==15.1.0
 "$python" - .lab-ansible/ansible-*.whl <<'PYTHON'
 import sys, sysconfig, zipfile
 names = ('ansible/posix', 'community/crypto', 'community/general', 'kubernetes/core')

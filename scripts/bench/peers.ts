@@ -4,7 +4,7 @@ import { cacheFolder } from './cache.js'
 import { runProcess, runUnchecked } from './process.js'
 
 /** The tools that tsplay is compared with, by PyPI package name. */
-const versions = { 'ansible-core': '2.19.11', mitogen: '0.3.54', pyinfra: '3.10.0' } as const
+const versions = { 'ansible-core': '2.22.1', mitogen: '0.3.54', pyinfra: '3.10.0' } as const
 
 export type PeerName = keyof typeof versions
 export const peerNames = Object.keys(versions) as PeerName[]
@@ -17,12 +17,12 @@ export const peerProgram = (name: string): string => join(folder, 'bin', name)
 /** Returns the name and version of a tool, for a table row. */
 export const peerTitle = (name: PeerName): string => `${name} ${versions[name]}`
 
-/** Installs the tools if needed. @throws Error if Python 3.14 with venv is missing, or PyPI is unreachable */
+/** Installs the tools if needed. @throws Error if Python 3.15 with venv is missing, or PyPI is unreachable */
 export async function installPeers(): Promise<void> {
   if (!existsSync(peerProgram('pip'))) {
-    const check = 'python3 -c "import ensurepip, sys; sys.exit(sys.version_info[:2] != (3, 14))"'
+    const check = 'python3 -c "import ensurepip, sys; sys.exit(sys.version_info < (3, 15))"'
     if ((await runUnchecked(['sh', '-c', check])).code !== 0)
-      throw new Error('python3 must be Python 3.14 with venv, for ansible-core 2.19: see .python-version')
+      throw new Error('python3 must be Python 3.15 with venv: see .python-version')
     await runProcess(['python3', '-m', 'venv', folder])
   }
   const pinned = Object.entries(versions).map(([name, version]) => `${name}==${version}`)

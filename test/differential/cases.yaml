@@ -1,4 +1,4 @@
-# Regression cases: small projects that must behave the same in tsplay and ansible-core 2.19. The default hosts are a, b and c.
+# Regression cases: small projects that must behave the same in tsplay and ansible-core. The default hosts are a, b and c.
 an include loop goes host by host:
   files:
     site.yml:

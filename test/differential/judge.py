@@ -9,14 +9,15 @@ import gc
 import json
 import os
 import sys
+import types
 
 from ansible import cli
-from ansible._internal._task import TaskContext
+from ansible._internal._task import TaskContext, WireTaskResult
+from ansible._internal._worker._inventory_rpc import InventoryRPC
 from ansible.cli.playbook import PlaybookCLI
 from ansible.executor.play_iterator import IteratingStates, PlayIterator
 from ansible.executor.task_executor import TaskExecutor
 from ansible.executor.task_queue_manager import FinalQueue, TaskQueueManager
-from ansible.executor.task_result import _RawTaskResult
 from ansible.playbook.included_file import IncludedFile
 from ansible.plugins import loader, strategy
 from ansible.template import Templar, trust_as_template
@@ -37,12 +38,12 @@ def record(_manager, event, *args, **_options):
         outcome['recap'] = {host: args[0].summarize(host) for host in args[0].processed}
     elif event in statuses:
         result = args[0]
-        data, task = result._return_data, result.task
-        status = 'changed' if statuses[event] == 'ok' and result.is_changed() else statuses[event]
+        data, task = result.utr.as_result_dict(for_round_trip=True), result.task
+        status = 'changed' if statuses[event] == 'ok' and result.utr.changed else statuses[event]
         # A task whose retries have run out has `failed`, but `failed_when` decides.
         items = [item for item in data.get('results', [data])
                  if not item.get('skipped') and not item.get('failed_when_result', item.get('failed'))]
-        says = [None if data.get('_ansible_no_log') else item.get('msg') for item in items] if task.action.endswith('debug') else []
+        says = [None if result.utr.no_log else item.get('msg') for item in items] if task.action.endswith('debug') else []
         outcome['results'].append(dict(running, task=task.name, module=task.action, host=result.host.name, status=status, says=says))
         if status in ('failed', 'unreachable'):
             for item in [data, *data.get('results', [])]:
@@ -66,8 +67,8 @@ def has_ending(task):
 def process_includes(results, **options):
     files = included_files(results, **options)
     for result in results:
-        rounds = [each for each in result._return_data.get('results', []) if files and not each.get('skipped')]
-        if rounds and [each[each['ansible_loop_var']] for each in rounds] != [
+        rounds = [each for each in result.utr.loop_results or [] if files and not each.skipped]
+        if rounds and [each.loop_item for each in rounds] != [
                 each._vars[each._vars['ansible_loop_var']] for each in files if result.host in each._hosts]:
             outcome['notes'].append('reordered')
     return files
@@ -102,12 +103,15 @@ class InlineWorker:
 
     def start(self):
         given = self.given
-        task = given['task'].copy(exclude_tasks=True)
-        with TaskContext(task):
-            data = TaskExecutor(given['host'], task, dict(given['task_vars']), given['play_context'].copy(), given['loader'],
-                                given['shared_loader_obj'], given['final_q'], given['variable_manager']).run()
-        result = _RawTaskResult(host=given['host'], task=task, return_data=data, task_fields=task.dump_attrs())
-        running_strategy._results.append(running_strategy._convert_wire_task_result_to_raw(result.as_wire_task_result()))
+        host, task = given['host'], given['task'].copy(exclude_tasks=True)
+        with TaskContext.create(task, dict(given['task_vars']), host.name):
+            task.squash()
+            result = TaskExecutor(host, given['play_context'].copy(), given['loader'], given['shared_loader_obj'], given['final_q'],
+                                  given['variable_manager']).run()
+            result.finalize_registered_values()
+        task.ignore_errors, task.ignore_unreachable = result.ignore_errors, result.ignore_unreachable
+        wire = WireTaskResult.create(host, task, result)
+        running_strategy._results.append(running_strategy._convert_wire_task_result_to_host_task_result(wire))
 
     def is_alive(self):
         return False
@@ -164,6 +168,9 @@ FinalQueue.send_callback = lambda *_args: None
 process_pending, strategy.StrategyBase._process_pending_results = strategy.StrategyBase._process_pending_results, process_results
 if '--workers' not in sys.argv:
     strategy.WorkerProcess = InlineWorker
+    # The strategy cannot answer a request while it runs the task itself.
+    TaskContext.inventory_rpc_client = types.SimpleNamespace(add_host=InventoryRPC.add_host.__wrapped__,
+                                                             add_group=InventoryRPC.add_group.__wrapped__)
     queue, strategy.StrategyBase._queue_task = strategy.StrategyBase._queue_task, queue_task
 load_plugins()
 if has_data and '--workers' not in sys.argv:

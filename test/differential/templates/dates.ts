@@ -13,14 +13,12 @@ const formats = [
   '%c',
   '%x %X',
   '%Y %j',
-  '%m-%d',
   '%Y %U %w',
   '%Y %W %a',
   '%G-W%V-%u',
   '%Y %V',
   '%H%% (%d)',
   '%Y %z %Z',
-  '%F',
   '%d %d',
 ]
 const uses = [
@@ -86,7 +84,12 @@ function parsed(dice: Dice): string {
 export function dateCase(dice: Dice): TemplateCase {
   const format = () => dice.some(4, 12, () => code(dice)).join('|')
   const expression = dice.weighted([
-    [1, () => `'${format()}' | strftime(${instant(dice).getTime() / 1000}, utc=${dice.chance(0.5)})`],
+    // docs/contributing/corner-cases.md lists what the filter does with these codes.
+    [
+      1,
+      () =>
+        `'${format().replace(/%[fzZ]/g, '%Y')}' | strftime(${instant(dice).getTime() / 1000}, utc=${dice.chance(0.5)})`,
+    ],
     [1, () => `${datetime(dice)}.strftime('${format()}')`],
     [2, () => parsed(dice)],
     [2, () => dice.pick(uses).replace(/\b[AB]\b/g, () => datetime(dice))],

@@ -67,7 +67,7 @@ it.skipIf(!hasAnsible)(
       text: `Native (1 task):
   template 1
 
-Through Python (ansible-core 2.19.15; modules need Python on their hosts):
+Through Python (ansible-core 2.22.1; modules need Python on their hosts):
   module own (site.yml:3:7)
   module kubernetes.core.k8s_exec (site.yml:4:7)
   filter surround (hosts.yml:1:50)
