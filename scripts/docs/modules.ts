@@ -33,6 +33,7 @@ const hasSource = (folder: string, name: string): boolean =>
 /** The private modules of the roles have no subject, and are not listed. */
 function subjectOf(name: string): Subject | undefined {
   if (name in controlModules || directiveDocs.some((each) => each.name === name)) return 'control'
+  if (name.startsWith('kube_')) return undefined
   if (!(name in modules)) return hasSource('roles/kube_common/library', name) ? 'kubernetes' : undefined
   const folder = subjects.slice(0, -1).find((subject) => hasSource(`runner/modules/${subject}`, name))
   if (!folder) throw new Error(`the module ${name} has no file of its name in a folder of runner/modules`)
