@@ -13,6 +13,7 @@
     keep: { type: int, flag: keep-backups, if_mistaken: 0, description: how many backups of this cluster to keep (all) }
     with_tls: { type: bool, flag: no-tls, description: 'with k3s, omit the certificate files; the snapshot still has the CAs' }
     with_volumes: { type: bool, flag: no-volumes, description: leave out the data of all volumes }
+    cluster_skip_unreachable: { from: parts/options.yaml, description: only warn if the agent of a volume does not respond }
     sqlite: { type: str, value: stop, choices: [stop, refuse], description: 'stop k3s while SQLite is copied, if the server lacks sqlite3 and Python' }
     defragment: { type: bool, description: 'first free the unused space of etcd, and clear its space alarm' }
   possible_values:

@@ -10,7 +10,9 @@
   become: true
   delegate_to: <%= kube_api_host %>
   run_once: true
-  when: kube_plan.needs.includes('volumes') && kubeHasMovableVolumes(kube_volume_list.volumes, kube_move_request)
+  when:
+    - kube_plan.needs.includes('volumes')
+    - kubeHasMovableVolumes(kube_volume_list.volumes, kube_move_request)
   register: kube_volume_moves
 
 - name: Find the workloads, and the pods that hold up a drain

@@ -5,8 +5,8 @@ import { pipeline } from 'node:stream/promises'
 import { type ApplyHost, ModuleFailure } from 'tsplay'
 import { createReadStream, readFileSync } from 'tsplay/kit'
 import { prepareCopy } from '../../volumes/copy/copy.js'
-import { type End, inputOf, pipe, type Watcher } from '../../volumes/copy/pipe.js'
-import { applyChanges, receiveAll, receiveFile } from '../../volumes/copy/scripts.js'
+import { type End, inputOf, pipe, runOn, type Watcher } from '../../volumes/copy/pipe.js'
+import { applyChanges, flush, receiveAll, receiveFile } from '../../volumes/copy/scripts.js'
 import { valuesOf } from '../../volumes/copy/shell.js'
 import type { Directory } from '../../volumes/provisioned.js'
 import { archives } from './catalog.js'
@@ -59,4 +59,5 @@ export async function unpackCopy(
     if (!sums.includes(`${sum}  ${name}`))
       throw new ModuleFailure(`${join(from, name)} is damaged: it does not match its checksum`)
   }
+  await runOn(target, flush({ work }), 'write the copy')
 }
