@@ -76,7 +76,8 @@ export function outlineOf(plan: Summary, source: OutlineSource): OutlineInput {
       ...source.ownSettings,
       ...settingChanges(plan),
       ...(isKnown || steps.length === 0 || !source.converges ? [] : [unread]),
-      ...objectChanges(objects, isKnown),
+      // The objects of a restore are volumes, which it has found on the hosts.
+      ...objectChanges(objects, isKnown || nodesOf(steps, 'restore').length > 0),
     ],
     machines,
     steps: stepsOf(source, nameOf),
