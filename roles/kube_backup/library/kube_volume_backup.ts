@@ -29,8 +29,8 @@ const args = z.strictObject({
   ...workplaceArgs,
 })
 
-interface Result {
-  readonly [field: string]: unknown
+type Result = {
+  readonly changed: boolean
   readonly lines: string[]
   readonly failures: string[]
   readonly silent: Record<string, string[]>

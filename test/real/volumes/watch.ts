@@ -8,7 +8,7 @@ import { logRun } from '../driver/program.js'
 export const moments = { copy: /^the copy of/, stop: /^the pods of .* to end$/, start: /^the pods of \S+$/ }
 
 /** Runs a command, and calls `react` with each thing that it waits for. Returns its exit code, or null if it was killed. */
-export async function watch(
+async function watch(
   cluster: Cluster,
   line: string,
   react: (subject: string, kill: (signal: NodeJS.Signals) => void) => void,

@@ -23,8 +23,7 @@ const script = shellScript(
   'volume-pause',
   'apply',
   ['cgroups', 'uids', 'directories', 'time_limit', 'room'],
-  `# shellcheck disable=SC2016,SC2086,SC2317
-${strict}${changesFunction}${packFunction}${changedFilesFunction}${usersFunction}eval "set -- $directories"
+  `${strict}${changesFunction}${packFunction}${changedFilesFunction}${usersFunction}eval "set -- $directories"
 expired=$2/expired
 switches=
 for uid in $uids; do
@@ -33,6 +32,7 @@ for uid in $uids; do
     if [ -e "$file" ]; then switches="$switches $file"; break; fi
   done
 done
+# shellcheck disable=SC2016
 thaw='for file; do case $file in *.state) echo THAWED ;; *) echo 0 ;; esac >"$file"; done'
 is_held() {
   for file in $switches; do grep -qxE 'FROZEN|FREEZING|1' "$file" || return 1; done
@@ -46,6 +46,7 @@ in_pods() {
   for file in $switches; do find "\${file%/*}" -name cgroup.procs -exec "$@" {} + || :; done | sort
 }
 resume() {
+  # shellcheck disable=SC2086
   sh -c "$thaw" sh $switches || :
   [ -z "$guard" ] || kill -s KILL -- "-$guard" 2>/dev/null || :
   guard=
@@ -68,8 +69,8 @@ stage() {
 check() {
   while [ $# -gt 0 ]; do
     cd -- "$1"
-    [ "$(list_entries | sort -z -T "$2" | sha256sum)" = "$(sha256sum <"$2/now")" ] || give_up ${exits.otherWriter}
-    [ -z "$(users_of "$1" | grep -vxF "$(in_pods cat; echo none)")" ] || give_up ${exits.otherWriter}
+    [ "$(list_entries -true | sort -z -T "$2" | sha256sum)" = "$(sha256sum <"$2/now")" ] || give_up ${exits.otherWriter}
+    if users_of "$1" | grep -qvxF "$(in_pods cat; echo none)"; then give_up ${exits.otherWriter}; fi
     shift 2
   done
 }
@@ -79,6 +80,7 @@ trap 'exit 1' HUP TERM
 trap '' PIPE
 if [ -n "$switches" ]; then
   rm -f -- "$expired"
+  # shellcheck disable=SC2086
   expired=$expired setsid sh -c "trap : HUP TERM; sleep $time_limit & wait; touch \\"\\$expired\\"; $thaw" sh $switches </dev/null >/dev/null 2>&1 &
   guard=$!
   for file in $switches; do case $file in *.state) echo FROZEN ;; *) echo 1 ;; esac >"$file"; done

@@ -70,7 +70,7 @@ export const receiveAll = shellScript(
   'volume-receive-all',
   'apply',
   ['work'],
-  `${strict}${unpackFunction}cd -- "$work/data"\nunpack`,
+  `${strict}${unpackFunction}cd -- "$work/data"\nunpack --no-delay-directory-restore`,
 )
 
 /** Writes the checksums of all files below `top`. */

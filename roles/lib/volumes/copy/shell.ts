@@ -44,7 +44,7 @@ export const listFunction = `list_entries() {
  * mode and a search by time miss. All hard links of a changed file count, each parent, and every symbolic link: see `applyChanges`.
  */
 export const changesFunction = `${listFunction}find_changes() {
-  list_entries >"$work/now"
+  list_entries -true >"$work/now"
   sort -z -T "$work" -o "$work/now" "$work/now"
   comm -z -13 "$work/before" "$work/now" >"$work/new"
   sed -znE 's/^(<[0-9]+>) [^d] ([2-9]|[0-9]{2,}) .*/\\1/p' "$work/new" | tr '\\0' '\\n' >"$work/inodes"
