@@ -5,6 +5,8 @@ import { modules } from './library.js'
 
 const key = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ2iYxyZ7mVv8vN1y3rXk5pP0h1fY0bO7tVq9zq0bXyZ'
 
+const sites = [{ node: 'a', host: null, state: 'unread', groups: [] }]
+
 const deadBucket = { endpoint: '127.0.0.1:1', bucket: 'b', 'access-key': 'k', 'secret-key': 's' }
 
 /** The modules of the roles that ask the API in their probe. */
@@ -26,12 +28,13 @@ export const apiReaders = [
     'kubeadm_status_info',
     'kubeadm_dns',
   ],
+  ...['kube_provisioned_volumes', 'kube_volume_plan', 'kube_volume_settle', 'kube_volume_restore'],
 ]
 
 /** Those that call it only when they apply. */
 export const apiWriters = [
   ...['k3s_leave', 'kube_delete', 'kube_patch', 'kube_person_signing', 'kube_await_workloads', 'kube_vacate'],
-  ...['kube_network_pods', 'kube_verify_pods'],
+  ...['kube_network_pods', 'kube_verify_pods', 'kube_volume_move', 'kube_volume_backup'],
 ]
 
 /** Valid arguments for modules that need more than a name. `$DIR` is the case's directory. It has a file f and a directory d. */
@@ -157,6 +160,14 @@ const validArgsByModule: Readonly<Record<string, readonly object[]>> = {
     { distribution: 'k3s', data_dir: '$DIR/d', url: 'x', stopped: ['a'], kubectl: '/bin/false' },
   ],
   kube_volumes: [{}],
+  kube_provisioned_volumes: [{}],
+  kube_volume_plan: [{ sites, request: { leaving: ['a'], drained: ['a'] } }],
+  kube_volume_move: [{ sites, leaving: ['a'], nodes: [{ name: 'a', drain: {} }], discards: {} }],
+  kube_volume_settle: [{ sites }],
+  kube_volume_hold: [{ paths: ['$DIR/d'] }],
+  kube_volume_backup: [{ sites, backup: '$CONTROLLER', hosts: ['a'] }],
+  kube_volume_check: [{ backup: null, hosts: [] }],
+  kube_volume_restore: [{ sites, backup: null, scope: 'cluster' }],
   k3s_user_kubeconfig: [{ admin: 'x', state: 'absent' }],
   kubeadm_cluster_settings: [{ kubectl: '/bin/false', bin: '/bin' }],
   kubeadm_node_settings: [{ cluster: {} }],

@@ -138,7 +138,7 @@ describe('architecture', () => {
     ['ejs', /^expression\/template\/tags\.ts$/],
     ['acorn', /^expression\//],
     ['listr2', /^report\/screen\.ts$/],
-    ['p-limit', /^engine\/limits\.ts$/],
+    ['p-limit', /^limits\.ts$/],
     ['esbuild', /^library\/compile\.ts$/],
     ['@renovatebot/pep440', /^expression\/pep440\.ts$/],
     ['ipaddr.js', /^expression\/helpers\/addresses\.ts$/],

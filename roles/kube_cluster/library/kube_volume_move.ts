@@ -2,8 +2,7 @@ import { defineModule, ModuleFailure, z } from 'tsplay'
 import { bool } from 'tsplay/kit'
 import { nodeName } from 'tsplay/roles/lib/kubernetes/args.js'
 import { drainArgs } from 'tsplay/roles/lib/kubernetes/node-args.js'
-import { typed } from 'tsplay/roles/lib/plan/arguments.js'
-import { type Discards, isDiscarded, lossRefusal } from 'tsplay/roles/lib/volumes/loss.js'
+import { discardsArgument, isDiscarded, lossRefusal } from 'tsplay/roles/lib/volumes/loss.js'
 import { moveVolumes } from 'tsplay/roles/lib/volumes/move/move.js'
 import { planMoves } from 'tsplay/roles/lib/volumes/move/plan.js'
 import { settle } from 'tsplay/roles/lib/volumes/move/settle.js'
@@ -25,7 +24,7 @@ export const kubeVolumeMove = defineModule({
     nodes: z
       .array(z.object({ name: nodeName, drain: drainArgs }))
       .describe('Those that work, with the options of their drains.'),
-    discards: typed<Discards>('The volumes that do not move.'),
+    discards: discardsArgument.describe('The volumes that do not move.'),
     force: bool.default(false).describe('Delete the pods that the drain cannot evict.'),
     ...workplaceArgs,
   }),

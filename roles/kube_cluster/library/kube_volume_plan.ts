@@ -1,7 +1,8 @@
 import { z } from 'tsplay'
+import { text } from 'tsplay/kit'
 import { defineReader } from 'tsplay/roles/lib/kubernetes/api/module.js'
-import { typed } from 'tsplay/roles/lib/plan/arguments.js'
-import { type MoveRequest, planMoves, summaryOfMoves } from 'tsplay/roles/lib/volumes/move/plan.js'
+import { discardsArgument } from 'tsplay/roles/lib/volumes/loss.js'
+import { planMoves, summaryOfMoves } from 'tsplay/roles/lib/volumes/move/plan.js'
 import { readStorage } from 'tsplay/roles/lib/volumes/place/survey.js'
 import { workplaceArgs, workplaceOf } from 'tsplay/roles/lib/volumes/workplace.js'
 
@@ -16,7 +17,9 @@ export const kubeVolumePlan = defineReader({
     ],
   },
   args: z.strictObject({
-    request: typed<MoveRequest>('The nodes that leave, and the volumes to discard.'),
+    request: discardsArgument
+      .extend({ leaving: z.array(text), drained: z.array(text) })
+      .describe('The nodes that leave, and the volumes to discard.'),
     ...workplaceArgs,
   }),
   async probe(host, args) {

@@ -42,6 +42,11 @@ export interface Discards {
   readonly discardClaims?: readonly string[]
 }
 
+export const discardsArgument = z.strictObject({
+  discardVolumes: bool.default(false),
+  discardClaims: z.array(text).default([]),
+})
+
 export const isDiscarded = (
   { name, claim }: Volume,
   { discardVolumes, discardClaims = [] }: Discards,

@@ -1,27 +1,28 @@
 import { type ApplyHost, ModuleFailure, type ProbeHost, z } from 'tsplay'
-import { seconds, text } from 'tsplay/kit'
+import { bool, seconds, text } from 'tsplay/kit'
 import { apiArgs, clientFor } from '../kubernetes/api/module.js'
 import type { Client } from '../kubernetes/client.js'
-import type { Labels } from '../kubernetes/selectors.js'
 
 /** A node, as the inventory and the survey know it. */
-export interface Site {
-  readonly node: string
+const siteArgument = z.strictObject({
+  node: text,
   /** Its host, or null if the inventory has none. */
-  readonly host: string | null
+  host: text.nullable(),
   /** `empty`: the host was reinstalled. `unread`: it does not answer, or is not in the run. */
-  readonly state: 'installed' | 'empty' | 'unread'
+  state: z.enum(['installed', 'empty', 'unread']),
   /** The groups of its host. */
-  readonly groups: readonly string[]
+  groups: z.array(text).readonly(),
   /** Whether it joins in this run, to take over from others. */
-  readonly isSuccessor?: boolean
+  isSuccessor: bool.optional(),
   /** Set while it has not joined: what the inventory gives it. */
-  readonly arriving?: { readonly labels: Labels; readonly taints: readonly string[] }
-}
+  arriving: z.strictObject({ labels: z.record(text, text), taints: z.array(text).readonly() }).optional(),
+})
+
+export type Site = Readonly<z.output<typeof siteArgument>>
 
 /** The arguments of the modules that run on a server, and work on the volumes of other nodes. */
 export const workplaceArgs = {
-  sites: z.unknown().describe('The nodes and their hosts, from `kubeSites`.') as z.ZodType<readonly Site[]>,
+  sites: z.array(siteArgument).describe('The nodes and their hosts, from `kubeSites`.'),
   distribution: text.default('k3s').describe('The distribution.'),
   wait: seconds.default(300).describe('How long to wait for pods, in seconds.'),
   ...apiArgs,

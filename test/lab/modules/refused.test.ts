@@ -165,8 +165,9 @@ const unlisted: Readonly<Record<string, string>> = {
   ...exempt('refuses nothing but wrong arguments, which are found before the run', [
     ...['apt_repository', 'deb822_repository', 'yum_repository', 'debconf', 'dpkg_selections', 'hostname'],
     ...['known_hosts', 'nftables', 'host_lock', 'reboot', 'synchronize', 'htpasswd', 'kube_checkpoint'],
-    ...['kube_first_configs', 'kube_unproven'],
+    ...['kube_first_configs', 'kube_unproven', 'kube_volume_hold'],
   ]),
+  ...exempt('only reads, and so fails alike in check mode', ['kube_volume_check']),
   ...exempt('warns instead of failing, because kubectl for the login user is optional', [
     'k3s_user_kubeconfig',
   ]),

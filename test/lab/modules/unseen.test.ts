@@ -184,6 +184,8 @@ const exemptModules: Readonly<Record<string, string>> = {
   k3s_token_info: 'runs as root, and only reports',
   ...Object.fromEntries([...apiReaders, ...apiWriters].map((name) => [name, 'asks the cluster'])),
   kube_volumes: 'asks the cluster',
+  kube_volume_check: 'runs as root',
+  kube_volume_hold: 'runs as root',
   kubeadm_cluster_info: 'asks the cluster',
   kube_installation: 'takes no path, and names a file that it may not read in its result',
   kubeadm_cluster_settings: 'asks the cluster',
@@ -288,6 +290,7 @@ const modulesWithoutQuery: Readonly<Record<string, string>> = {
   kube_unproven: 'the same',
   ...Object.fromEntries(apiWriters.map((name) => [name, 'the same'])),
   k3s_bucket_download: 'always downloads',
+  kube_volume_check: 'asks only other hosts, and leaves out those that do not answer',
   tempfile: 'always makes another one',
   wait_for_connection: 'is what waits until there is an answer',
 }

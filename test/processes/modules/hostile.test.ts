@@ -22,7 +22,13 @@ const contentArguments = [
 ]
 
 /** These take the nodes of a plan, and drop the keys that they do not read. */
-const nodeLists = ['k3s_leave.nodes', 'kubeadm_leave.nodes', 'kube_vacate.nodes', 'kube_network_pods.nodes']
+const nodeLists = [
+  'k3s_leave.nodes',
+  'kubeadm_leave.nodes',
+  'kube_vacate.nodes',
+  'kube_volume_move.nodes',
+  'kube_network_pods.nodes',
+]
 
 test.each(validArguments())('$module.name: the baseline arguments are valid', ({ module, args }) => {
   expect(invalidArgumentNames(module, args)).toBeUndefined()
