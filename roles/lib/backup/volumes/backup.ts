@@ -5,7 +5,7 @@ import { createLimit, sumBy } from 'tsplay/kit'
 import { fullName, hasEnded } from '../../kubernetes/api/fields.js'
 import type { Claim } from '../../kubernetes/api/kinds.js'
 import { list } from '../../kubernetes/api/list.js'
-import { type Look, lookAt } from '../../volumes/copy/look.js'
+import { lookAt, sendingObstacle } from '../../volumes/copy/look.js'
 import { allEnded } from '../../volumes/copy/pipe.js'
 import { ephemeralClaims, groupsOf } from '../../volumes/place/groups.js'
 import type { Located, Storage } from '../../volumes/place/survey.js'
@@ -58,12 +58,6 @@ function earlyFate(
   return request.hosts.includes(host) ? undefined : { kind: 'left out', reason: `--limit excludes ${host}` }
 }
 
-function obstacleOf(volumes: readonly Located[], look: Look): string | undefined {
-  const [node] = volumes[0]!.nodes
-  const missing = volumes.find(({ path }) => ['absent', 'file'].includes(look.found.get(path!)!.kind))
-  return look.lacks ? `${node} lacks ${look.lacks}` : missing && `${node} has no directory ${missing.path}`
-}
-
 /** Measures the groups, and copies those that fit. The smallest get their room first. */
 async function saveGroups(
   workplace: Workplace,
@@ -99,9 +93,10 @@ async function saveGroups(
     .flat()
     .sort((a, b) => a.kib - b.kib)
     .flatMap((group) => {
-      const { volumes, look, kib } = group
+      const { node, volumes, look, kib } = group
+      const paths = volumes.map(({ path }) => path!)
       const tooLarge = `it needs ${sizeText(kib)}, and ${controllerReserve * 100} % of the disk of the backups must stay free. Free some space, or list it in cluster_backup_exclude`
-      const reason = obstacleOf(volumes, look) ?? (kib >= room ? tooLarge : undefined)
+      const reason = sendingObstacle(node, paths, look) ?? (kib >= room ? tooLarge : undefined)
       if (reason) return settle(volumes, { kind: 'failed', reason })
       room -= kib
       return group

@@ -96,7 +96,7 @@ stage "$@"
 check "$@"
 { is_held && [ "$(in_pods grep -l .)" = "$containers" ]; } || give_up ${exits.notFrozen}
 resume
-# If the controller is gone, nobody fetches the archives.
+# The write fails if the controller has disconnected. The script then deletes the archives.
 echo || while [ $# -gt 0 ]; do rm -rf -- "$2"; shift 2; done`,
 )
 

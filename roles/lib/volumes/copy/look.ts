@@ -98,6 +98,12 @@ export async function lookAtNodes(
   return new Map(nodes.flatMap((node, at) => (looks[at] ? [[node, looks[at]]] : [])))
 }
 
+/** Says why a node cannot send these directories, or returns undefined. */
+export function sendingObstacle(node: string, paths: readonly string[], look: Look): string | undefined {
+  const missing = paths.find((path) => ['absent', 'file'].includes(look.found.get(path)!.kind))
+  return look.lacks ? `${node} lacks ${look.lacks}` : missing && `${node} has no directory ${missing}`
+}
+
 /** Returns how many KiB a disk can take, so that a part of it stays free. */
 export const roomOn = (disk: Pick<Disk, 'usedKib' | 'freeKib'> | undefined, reserve: number): number =>
   disk ? Math.max(0, disk.freeKib - (disk.usedKib + disk.freeKib) * reserve) : 0

@@ -192,7 +192,7 @@ if [ "$discardable" = yes ]; then : >"$work/placed"; else rm -f -- "$work/placed
 sync -- "$work"`,
 )
 
-/** Removes a copy that has not become the volume, and puts back what it has replaced. It can be repeated after any step. */
+/** Rolls back an unfinished copy: deletes it, and restores the previous directory. It is idempotent. */
 export const discard = shellScript(
   'volume-discard',
   'apply',

@@ -1,7 +1,7 @@
 import type { ProbeHost } from 'tsplay'
 import { sumBy } from 'tsplay/kit'
 import { fullName, staysOnNode } from '../../kubernetes/api/fields.js'
-import { type Look, lookAtNodes } from '../copy/look.js'
+import { type Look, lookAtNodes, sendingObstacle } from '../copy/look.js'
 import { type Discards, isDiscarded } from '../loss.js'
 import { type Load, Placer } from '../place/choose.js'
 import { ephemeralClaims, type Group, groupsOf, overlapping } from '../place/groups.js'
@@ -51,9 +51,9 @@ export const movableVolumes = <V extends Volume>(volumes: readonly V[], request:
 function sourceObstacle({ volumes, pods, templates }: Group, look: Look | undefined): string | undefined {
   const [node] = volumes[0]!.nodes
   if (!look) return `the host of ${node} is not reachable, or not in the inventory`
-  if (look.lacks) return `${node} lacks ${look.lacks}`
-  const missing = volumes.find(({ path }) => ['absent', 'file'].includes(look.found.get(path!)!.kind))
-  if (missing) return `${node} has no directory ${missing.path}`
+  const paths = volumes.map(({ path }) => path!)
+  const obstacle = sendingObstacle(node!, paths, look)
+  if (obstacle) return obstacle
   const bound = pods.find(staysOnNode) ?? templates.find(({ spec }) => spec?.nodeName)
   return bound && `the pod of ${fullName(bound)} belongs to ${node}`
 }
