@@ -1,4 +1,3 @@
-import { spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
@@ -10,9 +9,10 @@ import { type Form, type Operation, operationNames, withNeeded } from './life/op
 import { Site } from './life/site.js'
 import { isAnsible, type Sample } from './life/tools.js'
 import { table } from './page.js'
+import { runUnchecked } from './process.js'
 import { benchPackages, onInterrupt } from './test-bed.js'
 
-const usage = `Usage: npm run bench:cluster -- [--k3s FOLDER] [--operations A,B] [--rounds N] [--servers N] CHECKOUT...
+const usage = `Usage: npm run bench:cluster -- [--k3s FOLDER] [--operations A,B] [--rounds N] [--servers N] [--delay MS] CHECKOUT...
 
 Times the life of a cluster: ${operationNames.join(', ')}. The checkouts take turns.
 A checkout is a built tsplay, or k3s-ansible. That needs ansible-playbook with its collections on PATH, and k3s-install.sh in the
@@ -26,6 +26,7 @@ const { values, positionals } = parseArgs({
     operations: { type: 'string', default: operationNames.join(',') },
     rounds: { type: 'string', default: '3' },
     servers: { type: 'string', default: '1' },
+    delay: { type: 'string', default: '0' },
   },
 })
 const tools = positionals.map((name) => {
@@ -44,6 +45,7 @@ const isValid =
   checkouts.length > 0 &&
   checkouts.every(canRun) &&
   names.every((name) => operationNames.includes(name)) &&
+  /^\d+$/.test(values.delay) &&
   [values.rounds, values.servers].every((count) => /^[1-9]\d*$/.test(count))
 if (!isValid) {
   console.error(usage)
@@ -56,7 +58,7 @@ const results: { operation: Operation; tool: Tool; sample: Sample }[] = []
 
 async function runLife(tool: Tool, round: number): Promise<void> {
   const { name, checkout, form } = tool
-  const site = await Site.fresh(dir, Number(values.servers), values.k3s)
+  const site = await Site.fresh(dir, Number(values.servers), values.k3s, Number(values.delay))
   // Without a local install script, k3s-ansible would try to download it.
   const hasScript = (version: string) => existsSync(join(dir, 'k3s', version, 'k3s-install.sh'))
   if (isAnsible(checkout) && !site.lab.releases.slice(0, 2).every(hasScript)) throw new Error(usage)
@@ -73,8 +75,11 @@ async function runLife(tool: Tool, round: number): Promise<void> {
     }
   } catch (error) {
     const cli = join(import.meta.dirname, '../../dist/runner/cli.cjs')
-    spawnSync(process.execPath, [cli, 'status', '-i', site.inventory], { stdio: 'inherit', timeout: 120_000 })
+    const status = await runUnchecked([process.execPath, cli, 'status', '-i', site.inventory])
+    console.error(status.stdout + status.stderr)
     throw error
+  } finally {
+    await site.closeProxies()
   }
   results.push(...life)
 }

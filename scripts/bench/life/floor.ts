@@ -11,7 +11,7 @@ export const isFloor = (checkout: string): boolean => checkout === 'floor'
 const script = join(import.meta.dirname, '../floor/controller.sh')
 
 /** Runs the bare script. It logs in once to each host, as the other tools do. */
-export function runFloor({ lab, hosts, version }: Site, operation: FloorOperation): Promise<Sample> {
+export function runFloor({ lab, hosts, version, proxies }: Site, operation: FloorOperation): Promise<Sample> {
   const { key, knownHosts, k3s } = labFiles(lab.dir)
   const config = join(lab.dir, 'floor-ssh')
   const settings = [
@@ -20,8 +20,14 @@ export function runFloor({ lab, hosts, version }: Site, operation: FloorOperatio
     `UserKnownHostsFile ${knownHosts}`,
     'Ciphers aes128-gcm@openssh.com',
     'ControlMaster auto',
-    `ControlPath ${config}-${operation}-%h`,
+    `ControlPath ${config}-${operation}-%n`,
     'ControlPersist 20',
+    ...[...proxies].flatMap(([address, { port }]) => [
+      `Host ${address}`,
+      'HostName 127.0.0.1',
+      `Port ${port}`,
+      `HostKeyAlias ${address}`,
+    ]),
   ]
   writeFileSync(config, `${settings.join('\n')}\n`)
   const addresses = hosts.map(({ address }) => address)

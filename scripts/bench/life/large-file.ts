@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto'
 import { rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { labFiles } from '../../../test/lab/paths.js'
+import { proxyVariables } from '../delay.js'
 import type { Site } from './site.js'
 import { measure, type Sample, tsplay } from './tools.js'
 
@@ -35,9 +36,12 @@ export const copyWithTsplay = (site: Site, checkout: string): Promise<Sample> =>
 export const copyWithSsh = (site: Site): Promise<Sample> =>
   withLargeFile(site, (src) => {
     const { key, knownHosts } = labFiles(site.lab.dir)
-    const ssh = `ssh -F none -i ${key} -o UserKnownHostsFile=${knownHosts}`
-    const copies = targetsOf(site).map(
-      ({ address }) => `${ssh} root@${address} 'cat >${dest} && sync ${dest}' <${src} &`,
-    )
+    const ssh = `ssh -F none -c aes128-gcm@openssh.com -i ${key} -o UserKnownHostsFile=${knownHosts}`
+    const copies = targetsOf(site).map(({ address }) => {
+      const proxy = site.proxies.get(address)
+      const route = proxy && proxyVariables(address, proxy)
+      const options = route ? `-p ${route.ansible_port} ${route.ansible_ssh_extra_args}` : ''
+      return `${ssh} ${options} root@${address} 'cat >${dest} && sync ${dest}' <${src} &`
+    })
     return measure(['sh', '-c', `${copies.join(' ')} wait`], site.lab.dir)
   })

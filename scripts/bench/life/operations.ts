@@ -1,4 +1,4 @@
-import { writeFileSync } from 'node:fs'
+import { readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type FloorOperation, isFloor, runFloor } from './floor.js'
 import { copyWithSsh, copyWithTsplay } from './large-file.js'
@@ -64,6 +64,35 @@ const apply =
     return untilReady(site, await command(args, operation)(site, checkout, form))
   }
 
+/** Runs a command that disturbs the cluster. */
+const untilReadyAfter =
+  (run: Run): Run =>
+  async (site, checkout, form) =>
+    untilReady(site, await run(site, checkout, form))
+
+const confirmation = ['-e', 'confirm=tsplay-lab']
+
+const backupsOf = ({ lab }: Site): string => join(lab.dir, 'backups/tsplay-lab')
+
+const restore: Run = (site, checkout) => {
+  const newest = join(backupsOf(site), readdirSync(backupsOf(site)).sort().at(-1)!)
+  return tsplay(checkout, site.inventory, ['restore', newest, ...confirmation])
+}
+
+const reboot: Run = (site, checkout, form) =>
+  isAnsible(checkout)
+    ? ansible(checkout, site.inventory, 'reboot.yml')
+    : command(['reboot', '--yes'])(site, checkout, form)
+
+/** The inventory has the token, so it must get the new one. */
+const replaceToken: Run = async (site, checkout) => {
+  const [file, token] = [join(site.lab.dir, 'token'), `${site.token}-next`]
+  writeFileSync(file, token, { mode: 0o600 })
+  const sample = await tsplay(checkout, site.inventory, ['token', '--new-token-file', file, '--yes'])
+  site.update({ token })
+  return sample
+}
+
 const emptyPlan = ['plan', '--fail-on-change']
 
 const remove: Run = async (site, checkout, form) => {
@@ -92,6 +121,18 @@ function nextVersion({ lab }: Site): { version: string } {
 
 const needs = ['create']
 
+/** A command that only tsplay has. */
+function own(line: string): Operation {
+  const words = line.split(' ')
+  return { name: words[0]!, title: `\`${line}\``, needs, run: command(words) }
+}
+
+/** The same for one that restarts nodes. It is timed until the cluster is ready. */
+function restarting(name: string, line: string, before: readonly string[] = []): Operation {
+  const operation = own(line)
+  return { ...operation, name, needs: [...needs, ...before], run: untilReadyAfter(operation.run) }
+}
+
 /** The operations, in the order in which they run. */
 const operations: readonly Operation[] = [
   { name: 'copy', title: '200 MB to three hosts', needs: [], run: onlyTsplay(copyWithTsplay) },
@@ -105,11 +146,24 @@ const operations: readonly Operation[] = [
     needs,
     run: command([...emptyPlan, '--no-prefetch']),
   },
+  ...['preflight', 'addons', 'kubeconfig --print', 'verify', 'certificates', 'snapshots', 'backup'].map(own),
+  {
+    name: 'restore',
+    title: '`restore`',
+    needs: [...needs, 'backup'],
+    run: onlyTsplay(untilReadyAfter(restore)),
+  },
+  own('stop --yes'),
+  restarting('stop', 'start'),
+  restarting('rotate', 'certificates --rotate --yes'),
+  { name: 'token', title: '`token`', needs, run: onlyTsplay(untilReadyAfter(replaceToken)) },
+  { name: 'reboot', title: '`reboot`', needs, run: untilReadyAfter(reboot) },
   { name: 'add', title: 'one more agent', needs, run: apply('add', () => ({ hasSpare: true })) },
+  restarting('rejoin', `reset ${spare} --rejoin --yes`, ['add']),
   { name: 'remove', title: 'one agent less', needs: [...needs, 'add'], run: remove },
   { name: 'upgrade', title: 'upgrade', needs, run: apply('upgrade', nextVersion) },
   { name: 'manifests', title: 'empty `plan` with 5 MB of manifests', needs, run: onlyTsplay(planManifests) },
-  { name: 'reset', title: 'reset', needs, run: command(['reset', '-e', 'confirm=tsplay-lab'], 'reset') },
+  { name: 'reset', title: 'reset', needs, run: command(['reset', ...confirmation], 'reset') },
 ]
 
 export const operationNames = [...new Set(operations.map(({ name }) => name))]

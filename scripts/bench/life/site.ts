@@ -6,6 +6,8 @@ import { type Lab, type LabHost, labDown, labUp, stateOf } from '../../../test/l
 import { isolateNetwork } from '../../../test/lab/network.js'
 import { waitFor } from '../../../test/lab/run.js'
 import { removeNameServers } from '../../../test/real/k3s/services.js'
+import { proxyVariables } from '../delay.js'
+import { type DelayProxy, startDelayProxy } from '../delay-proxy.js'
 
 /** The agent that joins and leaves. */
 export const spare = 'agent-3'
@@ -14,17 +16,27 @@ export const spare = 'agent-3'
 export class Site {
   readonly inventory: string
   hasSpare = false
+  token = 'the-token-of-the-benchmark'
   version: string
   manifests: string | undefined
 
-  private constructor(readonly lab: Lab) {
+  /** @param proxies by the address of their host; none without a delay */
+  private constructor(
+    readonly lab: Lab,
+    readonly proxies: ReadonlyMap<string, DelayProxy>,
+  ) {
     this.inventory = join(lab.dir, 'bench.yaml')
     this.version = lab.releases[0]!
     this.update({})
   }
 
   /** Recreates the lab. Without `k3s`, it has the stand-in. */
-  static async fresh(dir: string, servers: number, k3s: string | undefined): Promise<Site> {
+  static async fresh(
+    dir: string,
+    servers: number,
+    k3s: string | undefined,
+    roundTripMs: number,
+  ): Promise<Site> {
     await labDown(dir)
     const lab = await labUp({ nodes: servers + 3, servers, ...(k3s && { k3s }) }, console.error, dir)
     await isolateNetwork(dir, stateOf(dir))
@@ -32,7 +44,14 @@ export class Site {
       lab,
       lab.hosts.map(({ name }) => name),
     )
-    return new Site(lab)
+    const proxies = new Map<string, DelayProxy>()
+    for (const { address } of roundTripMs > 0 ? lab.hosts : [])
+      proxies.set(address, await startDelayProxy({ host: address, port: 22 }, roundTripMs / 2))
+    return new Site(lab, proxies)
+  }
+
+  async closeProxies(): Promise<void> {
+    for (const proxy of this.proxies.values()) await proxy.close()
   }
 
   get hosts(): LabHost[] {
@@ -40,13 +59,18 @@ export class Site {
   }
 
   /** Changes the inventory. It suits both tsplay and k3s-ansible. */
-  update(changes: Partial<Pick<Site, 'hasSpare' | 'version' | 'manifests'>>): void {
+  update(changes: Partial<Pick<Site, 'hasSpare' | 'token' | 'version' | 'manifests'>>): void {
     Object.assign(this, changes)
     const { dir } = this.lab
     const inventory = parse(renderInventory(dir, stateOf(dir)))
+    for (const { name, kind, address } of this.proxies.size > 0 ? this.lab.hosts : [])
+      Object.assign(
+        inventory.k3s_cluster.children[kind].hosts[name],
+        proxyVariables(address, this.proxies.get(address)!),
+      )
     if (!this.hasSpare) delete inventory.k3s_cluster.children.agent.hosts[spare]
     Object.assign(inventory.k3s_cluster.vars, {
-      token: 'the-token-of-the-benchmark',
+      token: this.token,
       api_endpoint: this.hosts.find(({ name }) => name === 'server-1')!.address,
       kubeconfig: join(dir, 'kubeconfig'),
       k3s_version: this.version,
