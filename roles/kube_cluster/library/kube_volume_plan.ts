@@ -18,7 +18,10 @@ export const kubeVolumePlan = defineReader({
   },
   args: z.strictObject({
     request: discardsArgument
-      .extend({ leaving: z.array(text), drained: z.array(text) })
+      .extend({
+        leaving: z.array(text).describe('All nodes that leave.'),
+        drained: z.array(text).describe('Those of them that work.'),
+      })
       .describe('The nodes that leave, and the volumes to discard.'),
     ...workplaceArgs,
   }),

@@ -43,8 +43,8 @@ export interface Discards {
 }
 
 export const discardsArgument = z.strictObject({
-  discardVolumes: bool.default(false),
-  discardClaims: z.array(text).default([]),
+  discardVolumes: bool.default(false).describe('Whether all volumes may be lost.'),
+  discardClaims: z.array(text).default([]).describe('The PVCs or PVs that may be lost.'),
 })
 
 export const isDiscarded = (

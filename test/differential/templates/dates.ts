@@ -17,7 +17,7 @@ const formats = [
   '%Y %W %a',
   '%G-W%V-%u',
   '%Y %V',
-  '%H%% (%d)',
+  '%Y %H%% (%d)',
   '%Y %z %Z',
   '%d %d',
 ]
