@@ -1,10 +1,14 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, beforeAll, beforeEach, expect } from 'vitest'
+import { afterAll, beforeAll, beforeEach, expect, vi } from 'vitest'
 import { type ApiServer, hasKubernetes, startApiServer } from './api-server.js'
 import { localController, runModule } from './cases.js'
 import { findModule } from './library.js'
 import { localHost } from './local-host.js'
+
+/** Waits until all CRDs are served. kubectl fails at once while one has no conditions yet. */
+export const awaitCrds = (kubectl: (...words: string[]) => Promise<unknown>) =>
+  vi.waitFor(() => kubectl('wait', '--for=condition=Established', 'crd', '--all'), 60_000)
 
 /** Starts an API server for the current test file, and returns helpers that run modules against it. */
 export function useApiServer(options?: Parameters<typeof startApiServer>[0]) {

@@ -19,12 +19,15 @@ const isTemporary = (cause: string): boolean => /service ?account|AlreadyExists|
 
 /** Creates the pods. Returns why the cluster refuses them, or null. */
 function createPods(client: Client, pods: readonly object[], seconds: number): Promise<string | null> {
-  const attempt = async (): Promise<string | null> => {
-    const refusal = await create(client, pods).then(() => null, onFailure(String))
-    if (refusal !== null && isTemporary(refusal)) await deletePods(client).catch(onFailure(() => {}))
-    return refusal
-  }
+  const send = (): Promise<string | null> => create(client, pods).then(() => null, onFailure(String))
   const isFinal = (refusal: string | null): boolean => refusal === null || !isTemporary(refusal)
+  const attempt = async (): Promise<string | null> => {
+    const refusal = await send()
+    if (isFinal(refusal)) return refusal
+    await deletePods(client).catch(onFailure(() => {}))
+    // The deletion has removed this cause, so it must not use up the last attempt.
+    return refusal!.includes('AlreadyExists') ? send() : refusal
+  }
   return poll(client.host, { wait_timeout: seconds, wait_sleep: 1 }, attempt, isFinal)
 }
 

@@ -104,7 +104,7 @@ it('reports a deletion only if there was an object', async () => {
 })
 
 it('starts and deletes the pods of the network check, also after a killed run', async () => {
-  const args = { nodes: [{ name: 'a', host: 'a', address: '' }], wait: 2 }
+  const args = { nodes: [{ name: 'a', host: 'a', address: '' }], wait: 1 }
   const start = () => call('kube_network_pods', { ...args, state: 'started' })
   const pending = { refusal: null, pods: [{ node: 'a', phase: 'Pending', address: '' }] }
   expect([await start(), await start()]).toMatchObject([pending, pending])

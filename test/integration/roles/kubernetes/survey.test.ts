@@ -8,7 +8,7 @@ import { jobReference } from '../../../../roles/lib/objects/state/jobs.js'
 import { readRecord } from '../../../../roles/lib/objects/state/record.js'
 import { readHelmCharts, survey } from '../../../../roles/lib/objects/state/survey.js'
 import { kubernetesTools } from '../../../support/api-server.js'
-import { useApiServer } from '../../../support/kubernetes.js'
+import { awaitCrds, useApiServer } from '../../../support/kubernetes.js'
 import { localHost } from '../../../support/local-host.js'
 
 vi.setConfig({ testTimeout: 120_000, hookTimeout: 120_000 })
@@ -65,7 +65,7 @@ async function compareWithLists(): Promise<number> {
 it('reads installed packaged charts and their releases with two starts of kubectl, and others from the full lists', async () => {
   expect(await compareWithLists()).toBeGreaterThan(2)
   await create(crdOf('HelmChart'), crdOf('HelmChartConfig'))
-  await api.kubectl('wait', '--for=condition=Established', 'crd', '--all')
+  await awaitCrds(api.kubectl)
   await create(...charts, ...jobs, configOf(charts[0]!))
   await finish('traefik-crd')
   await create(configOf(charts[1]!))

@@ -7,7 +7,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { shellNames } from '../../../lab/modules/shells.js'
 import { selfSigned } from '../../../real/kubeadm/oci.js'
 import { kubernetesTools } from '../../../support/api-server.js'
-import { useApiServer } from '../../../support/kubernetes.js'
+import { awaitCrds, useApiServer } from '../../../support/kubernetes.js'
 import { play } from '../../../support/playbook.js'
 import { cluster, restart } from '../../../unit/roles/plan/clusters.js'
 
@@ -70,7 +70,7 @@ test('kube_volumes counts the replicas of Longhorn on Ready nodes', async () => 
       versions: [{ name: 'v1beta2', served: true, storage: true, schema }],
     },
   })
-  await kubectl('wait', '--for=condition=Established', 'crd/replicas.longhorn.io')
+  await awaitCrds(kubectl)
   const replica = (nodeID: string) => ({
     ...{
       apiVersion: 'longhorn.io/v1beta2',
