@@ -65,6 +65,8 @@ async function runLife(tool: Tool, round: number): Promise<void> {
   const life: typeof results = []
   try {
     for (const operation of selected) {
+      if (values.k3s && (await site.cureStalledCache()))
+        console.error(`round ${round}: ${name}: k3s had a stalled cache, which has slowed the last operation`)
       const sample = await operation.run(site, checkout, form)
       if (!sample) continue
       life.push({ operation, tool, sample })

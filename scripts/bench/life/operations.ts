@@ -154,7 +154,7 @@ const operations: readonly Operation[] = [
     run: onlyTsplay(untilReadyAfter(restore)),
   },
   own('stop --yes'),
-  restarting('stop', 'start'),
+  restarting('stop', 'start --yes'),
   restarting('rotate', 'certificates --rotate --yes'),
   { name: 'token', title: '`token`', needs, run: onlyTsplay(untilReadyAfter(replaceToken)) },
   { name: 'reboot', title: '`reboot`', needs, run: untilReadyAfter(reboot) },

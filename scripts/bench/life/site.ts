@@ -86,6 +86,19 @@ export class Site {
     if (!(await waitFor(isReady, 600_000, 1000))) throw new Error('the cluster has not become ready')
   }
 
+  /**
+   * Restarts k3s if its cache of Secrets has stalled, and returns whether it had. Each list of Secrets would take 3 s longer.
+   * A server that does not run counts as sound.
+   */
+  async cureStalledCache(): Promise<boolean> {
+    const list = (query: string) =>
+      `"$(k3s kubectl get --raw '/api/v1/namespaces/kube-system/secrets${query}' | grep -o '"uid":"[^"]*"' | sort)"`
+    const script = `[ ${list('')} = ${list('?resourceVersion=0')} ] || { systemctl restart k3s && echo restarted; }`
+    const { stdout } = await this.lab.exec('server-1', `! systemctl is-active -q k3s || ${script}`, 'root')
+    if (stdout !== '') await this.waitUntilReady()
+    return stdout !== ''
+  }
+
   async #nodesAreReady(): Promise<boolean> {
     const { stdout } = await this.lab.exec('server-1', 'sudo k3s kubectl get nodes --no-headers')
     const rows = stdout
