@@ -9,7 +9,7 @@ import { createPlainReporter } from '../report/plain.js'
 import type { AppOptions } from './options/options.js'
 import type { ProcessContext } from './process-context.js'
 
-/** Picks the reporter: live output on a terminal, plain lines in pipes and CI. listr2 is loaded only for live output. */
+/** Picks the reporter: live output on a terminal, plain lines in pipes and CI. */
 export async function createReporter(options: AppOptions, context: ProcessContext): Promise<Reporter> {
   if (context.reporter) return context.reporter
   const write = (text: string): void => {

@@ -1,4 +1,4 @@
-import { Listr, Spinner } from 'listr2'
+import type { StatusLine } from './status-line.js'
 
 /** The time between two frames. Drawing is slow, so the clock starts a frame, not an event. */
 const frameMs = 200
@@ -34,7 +34,8 @@ export function createScreen(write: (text: string) => void, stop?: AbortSignal):
       }
       if (text !== '') write(text)
       if (status === undefined) return
-      statusLine ??= drawStatusLine(status)
+      // listr2 takes 35 ms to load, and a short run draws no frame.
+      statusLine ??= (await import('./status-line.js')).drawStatusLine(status)
       statusLine.update(status)
     })
     return drawn
@@ -67,42 +68,6 @@ export function createScreen(write: (text: string) => void, stop?: AbortSignal):
         pendingPrompts--
         answered.resolve()
       }
-    },
-  }
-}
-
-interface StatusLine {
-  update(text: string): void
-  remove(): Promise<unknown>
-}
-
-/** A spinner that turns with each frame. The timer of listr2's own would draw ten more frames a second. */
-class FrameSpinner extends Spinner {
-  override start(): void {}
-}
-
-/** Draws a line with a spinner. listr2 only displays it, and never controls tasks or handles signals. */
-function drawStatusLine(title: string): StatusLine {
-  const removed = Promise.withResolvers<void>()
-  const spinner = new FrameSpinner()
-  let line = { title }
-  const task = (_context: unknown, running: typeof line): Promise<void> => {
-    line = running
-    return removed.promise
-  }
-  const ended = new Listr([{ title, task }], {
-    registerSignalListeners: false,
-    fallbackRenderer: 'silent',
-    rendererOptions: { clearOutput: true, spinner },
-  }).run()
-  return {
-    update(text) {
-      spinner.spin()
-      line.title = text
-    },
-    remove() {
-      removed.resolve()
-      return ended
     },
   }
 }

@@ -137,7 +137,7 @@ describe('architecture', () => {
     ['smol-toml', /^syntax\/toml\.ts$/],
     ['ejs', /^expression\/template\/tags\.ts$/],
     ['acorn', /^expression\//],
-    ['listr2', /^report\/screen\.ts$/],
+    ['listr2', /^report\/status-line\.ts$/],
     ['p-limit', /^limits\.ts$/],
     ['esbuild', /^library\/compile\.ts$/],
     ['@renovatebot/pep440', /^expression\/pep440\.ts$/],
