@@ -75,11 +75,3 @@
   any_errors_fatal: <%= kube_operation.changes !== 'joins' %>
   tasks:
     - import_role: { name: k3s_agent, tasks_from: *tasks }
-
-# Otherwise addons.yaml does this, after the work that needs no pods.
-- name: Start the first pods of new nodes
-  hosts: "<%= kube_operation.changes === 'joins' ? k3sNewNodes(groups.all, hostvars) : [] %>"
-  become: true
-  gather_facts: false
-  tasks:
-    - include_role: { name: k3s_service, tasks_from: wake-pods }

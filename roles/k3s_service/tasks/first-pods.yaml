@@ -1,6 +1,7 @@
 # Runs on all hosts once nodes have joined. A new cluster checks its network while the Job of Traefik's CRDs runs.
 - import_tasks: wake-pods.yaml
   vars: { k3s_wakes_again: <%= k3s_checks_network_early %> }
+  when: kubeCreatesCluster(vars.kube_plan)
 
 - include_role: { name: kube_verify, tasks_from: network }
   when: kube_checks_network && k3s_checks_network_early
