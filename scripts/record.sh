@@ -18,10 +18,11 @@ if [ "${1-}" = --new ]; then
   shift
 fi
 if [ $# = 0 ]; then
-  for record in test/recorded/*/record.py; do
-    python "$record"
-  done
   sh scripts/setup-ansible.sh
+  # These need the collections.
+  for record in test/recorded/*/record.py; do
+    .lab-ansible/bin/python "$record"
+  done
   sh scripts/setup-kubernetes.sh
   set -- test/unit/inventory/ansible.test.ts test/integration/python/same.test.ts test/integration/roles/kubernetes/same.test.ts test/e2e/language test/slow/modules/ansible.test.ts
 fi

@@ -29,7 +29,7 @@ const cluster: Unsupported = {
 
 /**
  * The arguments that Ansible supports and tsplay does not, by module. Any other unknown argument is reported as a typo.
- * test/nightly/modules/ansible.test.ts checks this table against ansible-core.
+ * test/slow/modules/ansible.test.ts checks this table against ansible-core.
  */
 export const unsupportedArguments: Readonly<Record<string, Unsupported>> = {
   apt_repository: { codename: 'for PPAs only; write the whole line' },
@@ -39,6 +39,9 @@ export const unsupportedArguments: Readonly<Record<string, Unsupported>> = {
   cron: { insertafter: cronOrderReason, insertbefore: cronOrderReason },
   deb822_repository: {
     date_max_future: 'use `copy` for the file in sources.list.d',
+    exclude: 'use `copy` for the file in sources.list.d',
+    include: 'use `copy` for the file in sources.list.d',
+    install_python_debian: 'hosts need no Python',
     inrelease_path: 'use `copy` for the file in sources.list.d',
   },
   dnf: {
@@ -117,6 +120,8 @@ export const unsupportedArguments: Readonly<Record<string, Unsupported>> = {
   },
   service: { pattern: sysv, arguments: sysv, args: sysv },
   setup: { parallel: 'not needed' },
+  slurp: { armor: 'read the field `text` of the result' },
+  stat: { get_selinux_context: 'use `command: stat -c %C`' },
   synchronize: {
     existing_only: noRsync,
     link_dest: noRsync,

@@ -107,6 +107,7 @@ export const unsupportedKeywords: ReadonlyMap<string, string> = new Map(
     become_exe: 'not supported: put the program of the become method into the PATH of the host',
     become_flags: 'not supported: configure sudo in sudoers',
     debugger: 'not supported: use --step to confirm each task, or --start-at-task',
+    validate_argspec: 'not supported: check the variables in a task with validate_argument_spec',
     with_config: 'not supported: use a variable',
     with_csvfile: `put the list into a file of variables, and name it in vars_files`,
     with_env: "use an expression: loop: <%= [env('NAME')] %>",

@@ -29,12 +29,17 @@ function playOf(repetition: Keywords): string {
     rescue: [{ meta: 'noop' }],
   }))
   const fields = ['failed', 'changed', 'attempts', 'failed_when_result']
-  const describe = (result: string) => fields.map((field) => `{{${result}.${field}|default('-')}}`).join('/')
-  const told = verdicts.map((_, at) =>
-    repetition.loop
-      ? `{{r${at}.failed|default(false)}} ${describe(`r${at}.results[1]`)}`
-      : describe(`r${at}`),
-  )
+  const told = verdicts.map((verdict, at) => {
+    // `failed` is a listed difference then, with its own case in corners/loops.yaml.
+    const runsOut = repetition.until === false && repetition.retries !== 0 && verdict.failed_when === false
+    const describe = (result: string) =>
+      fields
+        .slice(runsOut ? 1 : 0)
+        .map((field) => `{{${result}.${field}|default('-')}}`)
+        .join('/')
+    if (!repetition.loop) return describe(`r${at}`)
+    return `${runsOut ? '' : `{{r${at}.failed|default(false)}} `}${describe(`r${at}.results[1]`)}`
+  })
   const report = { name: 'registered', debug: { msg: told.join(', ') } }
   return JSON.stringify([{ hosts: 'web', gather_facts: false, tasks: [...tasks, report] }], null, 1)
 }

@@ -18,7 +18,11 @@ it.skipIf(!hasAnsible)(
     const cwd = pythonProject(['.'])
     const playbook = readFileSync(join(cwd, playbookName), 'utf8')
     const argsFor = (out: string) => ['-i', 'inventory', playbookName, '-e', `out=${out}`]
-    const resultsIn = (out: string): unknown => JSON.parse(readFileSync(join(out, 'results.json'), 'utf8'))
+    const resultsIn = (out: string): unknown =>
+      // Ansible leaves this internal field in the results of modules.
+      JSON.parse(readFileSync(join(out, 'results.json'), 'utf8'), (key, value) =>
+        key === 'ansible_parsed' ? undefined : value,
+      )
     if (isRecording) {
       const out = temporaryFolder()
       execFileSync(join(ansibleBin, 'ansible-playbook'), argsFor(out), { cwd, stdio: 'ignore' })

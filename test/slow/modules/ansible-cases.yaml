@@ -12,12 +12,12 @@
 - { name: "command: removes, there", setup: touch f, task: { command: { cmd: "rm $DIR/f", removes: $DIR/f } }, returns: [rc] }
 - { name: "command: stdin", task: { command: { cmd: cat, stdin: "a\nb" } }, returns: [stdout, stdout_lines] }
 - { name: "command: no newline after stdin", task: { command: { cmd: wc -c, stdin: "ab", stdin_add_newline: false } }, returns: [stdout] }
-- { name: "command: fails", task: { command: { cmd: "sh -c 'echo out; echo err >&2; exit 3'" } }, returns: [rc, stdout, stderr, msg] }
+- { name: "command: fails", task: { command: { cmd: "sh -c 'echo out; echo err >&2; exit 3'" } }, returns: [rc, stdout, stderr, msg], differs: { msg: &exit the text is that of ansible-core 2.19 } }
 - { name: "shell: a failure that is none", task: { shell: { cmd: "exit 4" }, failed_when: false }, returns: [rc] }
 - { name: "shell: never a change", task: { shell: { cmd: "echo" }, changed_when: false }, returns: [rc] }
 - { name: "shell: a pipe", task: { shell: { cmd: "printf 'b\na\n' | sort > $DIR/f; echo done" } }, returns: [stdout, cmd] }
 - { name: "shell: creates a glob", setup: touch a1, task: { shell: { cmd: "touch $DIR/g", creates: "$DIR/a*" } }, returns: [rc] }
-- { name: "shell: fails", task: { shell: { cmd: "echo x; false" } }, returns: [rc, stdout, msg] }
+- { name: "shell: fails", task: { shell: { cmd: "echo x; false" } }, returns: [rc, stdout, msg], differs: { msg: *exit } }
 - { name: "shell: bash", task: { shell: { cmd: 'a=(1 2); echo "${a[1]}"', executable: /bin/bash } }, returns: [stdout] }
 - { name: "raw", task: { raw: "echo hi; exit 0" }, returns: [rc, stdout_lines] }
 - { name: "raw: fails", task: { raw: "exit 5" }, returns: [rc] }

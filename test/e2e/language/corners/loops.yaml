@@ -111,7 +111,7 @@
       tasks:
         - { name: sequence in short, debug: { msg: "{{ item }}" }, with_sequence: ["3", 5-8/2, "2-0xa/8:n%02x"] }
   differs:
-    trace: &short Ansible documents this form, but ansible-core 2.19 fails on it
+    trace: &short Ansible documents this form, but ansible-core fails on it
     stats: *short
     exitCode: *short
 
@@ -144,10 +144,20 @@
       handlers: [{ name: handler, debug: { msg: notified } }]
       tasks:
         - { name: never, command: 'false', register: asked, until: asked.rc == 0, retries: 1, delay: 0, failed_when: false, notify: handler }
-        - { name: told, debug: { msg: "{{ asked.attempts }} {{ asked.failed | to_json <=> asked.failed }}" } }
+        - { name: told, debug: { msg: "{{ asked.attempts }}" } }
         - { name: items, command: "sh -c 'exit {{ item }}'", loop: [0, 1, 2], register: asked, until: asked.rc == 0, retries: 1, delay: 0, failed_when: asked.rc > 2 }
-        - { name: told, debug: { msg: "{{ asked.msg }} {{ asked.results[0].failed | to_json <=> asked.results[0].failed }}" } }
+        - { name: told, debug: { msg: "{{ asked.results[0].failed | to_json <=> asked.results[0].failed }}" } }
         - { name: items, command: "sh -c 'exit {{ item }}'", loop: [1, 3], register: asked, until: asked.rc == 0, retries: 1, delay: 0, failed_when: asked.rc > 2 }
+
+- name: the result of a task that passes after its retries have run out
+  play: |
+    - hosts: web
+      gather_facts: false
+      tasks:
+        - { name: never, command: 'false', register: asked, until: asked.rc == 0, retries: 1, delay: 0, failed_when: false }
+        - { name: told, debug: { msg: "{{ asked.failed | to_json <=> asked.failed }}" } }
+  differs:
+    trace: tsplay registers `failed` as true, as ansible-core 2.19 did
 
 # Tags without spaces stay Jinja for tsplay, too.
 - name: failed_when does not hide an error in the arguments or in until

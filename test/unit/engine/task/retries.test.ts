@@ -20,6 +20,18 @@ describe('task retries', () => {
     expect(ran.exitCode).toBe(2)
   })
 
+  it('registers a failure if the retries run out, although failed_when lets the run go on', async () => {
+    const retried = "command: 'true', until: false, retries: 1, delay: 0, failed_when: false"
+    const ran = await play(`- hosts: h1
+  gather_facts: false
+  tasks:
+    - { ${retried}, register: single }
+    - { ${retried}, register: looped, loop: [1] }
+    - assert: { that: "single.failed === true && looped.failed === true && looped.results[0].failed === true" }
+`)
+    expect(ran.exitCode, ran.stdout).toBe(0)
+  })
+
   it('defaults to three retries, five seconds apart, if only until is set', async () => {
     const ran = await play(
       "- hosts: web\n  gather_facts: false\n  tasks: [{ command: 'true', until: false }]\n",

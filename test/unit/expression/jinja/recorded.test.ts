@@ -70,12 +70,19 @@ afterAll(() => {
 
 /** The cases where tsplay deliberately differs from ansible-core, with tsplay's result. */
 const differences: Readonly<Record<string, unknown>> = {
-  // ansible-core 2.19 rejects non-boolean conditions, but existing playbooks use them.
+  // ansible-core rejects non-boolean conditions, but existing playbooks use them.
   n: true,
   s: true,
   "'x' if yes_ else ''": true,
-  // ansible-core 2.19 accepts this in a variable but not in an argument. Earlier releases accepted both.
+  // ansible-core accepts this in a variable but not in an argument. Releases before 2.19 accepted both.
   '{{ "yes" if no_ }}': '',
+  // ansible-core 2.22 derives another salt from the given one. These are the results of 2.19.
+  "{{ 'secret' | password_hash('sha512', 'saltstring', rounds=5000) }}":
+    '$6$saltstring$AIsRs/Ee56G/tC8MEHhvReZTfx8u3rXXMl6eYrjCG9ibix19DxoMBLogdTET5Ukw9Sf7eZTITsuk0Ry5qulYz.',
+  "{{ 'secret' | password_hash('sha512', 'saltstring', rounds=6000) }}":
+    '$6$rounds=6000$saltstring$6m/rho.Y89Tx0XxzfKEm1dz4gS.SdLlPi7wkuOguYAobRB/kMquHEjIpY163QpngHTMyMQz0iHXVWuQrd1NXx0',
+  "{{ 'a longer secret than thirty-two letters' | password_hash('sha256', 'abcdefgh01234567', rounds=1234) }}":
+    '$5$rounds=1234$abcdefgh01234567$I2S7.PiPZtJeauQtHnVTLdoNvW2JPdegDtclWUBflCC',
 }
 
 /** Asserts that the template fails with a Jinja error, not with a crash such as a TypeError. */
