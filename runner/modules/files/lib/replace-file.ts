@@ -2,6 +2,12 @@ import { sharedFunctions } from '../../../transport/session/shared-functions.js'
 import { changedExit } from '../../kit/outcome.js'
 import { hasAcl } from './fragments.js'
 
+/** `fs_private FILE…` removes the inherited ACL of new files. The cp of coreutils 9.7 keeps it if its source has none. */
+const makePrivate = sharedFunctions(`fs_private() {
+  ! command -v setfacl >/dev/null 2>&1 || setfacl --set u::rw,g::-,o::- -- "$@" 2>/dev/null || :
+}
+`)
+
 /**
  * `fs_inherit OLD NEW` copies the ACL and extended attributes of a file to its replacement, as Ansible does. The ACL is copied
  * through an empty file whose mask denies all access, so that the new file is never readable by unauthorized users. Only GNU cp
@@ -9,8 +15,9 @@ import { hasAcl } from './fragments.js'
  *
  * `fs_inherit_all OLD NEW` also copies the mode. Use it if the mode does not change, as it then grants no extra access.
  */
-export const inheritAttributes = sharedFunctions(`fs_inherit_all() {
+export const inheritAttributes = sharedFunctions(`${makePrivate}fs_inherit_all() {
   if [ ! -f "$1" ] || [ -L "$1" ]; then return 0; fi
+  fs_private "$2"
   cp --attributes-only --preserve=mode,xattr -- "$1" "$2" 2>/dev/null || fs_inherit "$1" "$2"
 }
 fs_inherit() {
@@ -19,6 +26,7 @@ fs_inherit() {
     case $(ls -ld -- "$1" "$2") in ??????????+* | *'
 '??????????+*) ;; *) return 0 ;; esac
     fs_bare=$(mktemp "\${2%/*}/.tsplay.XXXXXX") || return 1
+    fs_private "$fs_bare" "$2"
     cp --attributes-only --preserve=mode -- "$1" "$fs_bare" && chmod 600 -- "$fs_bare" &&
       cp --attributes-only --preserve=mode -- "$fs_bare" "$2"
     set -- $?
@@ -40,7 +48,7 @@ fs_inherit() {
  * If `fs_link` is set, the backup is named after that path. With `fs_inherits`, the backup of a file without an ACL inherits
  * the directory's default ACL, as in Ansible.
  */
-export const replaceFile = sharedFunctions(`${hasAcl}fs_saved='' fs_link='' fs_inherits=no
+export const replaceFile = sharedFunctions(`${hasAcl}${makePrivate}fs_saved='' fs_link='' fs_inherits=no
 fs_copy_inheriting() {
   fs_copy=$(mktemp "\${2%/*}/.tsplay.XXXXXX") || return 1
   cp --preserve=ownership,timestamps -- "$1" "$fs_copy" && chmod --reference="$1" -- "$fs_copy" && mv -- "$fs_copy" "$2" && return 0
@@ -53,7 +61,10 @@ fs_backup() {
   while [ -e "$1.$fs_number.$fs_now~" ]; do fs_number=$((fs_number + 1)); done
   fs_saved=$1.$fs_number.$fs_now~
   if [ "$fs_inherits" = yes ] && fs_has_acl "\${1%/*}/" && ! fs_has_acl "$1"; then fs_copy_inheriting "$1" "$fs_saved"
-  else cp -p -- "$1" "$fs_saved" || { rm -f -- "$fs_saved"; return 1; }
+  else
+    (umask 077 && set -C && : >"$fs_saved") || return 1
+    fs_private "$fs_saved"
+    cp -p -- "$1" "$fs_saved" || { rm -f -- "$fs_saved"; return 1; }
   fi
 }
 fs_is_same() {
