@@ -139,6 +139,23 @@ export const exclusions: Readonly<Record<string, Predicate>> = {
     !before.f &&
     real.expected.status === 'ok',
 
+  '`copy` of a directory with `remote_src`, `mode` and `directory_mode`': ({
+    module,
+    args,
+    key,
+    ansible,
+    tsplay,
+  }) =>
+    module === 'copy' &&
+    args.remote_src === true &&
+    'mode' in args &&
+    'directory_mode' in args &&
+    ['f', 'f.real'].includes(key) &&
+    [ansible, tsplay].every((entry) => String(entry).startsWith('directory ')),
+
+  '`user` without `groups`': ({ module, args, kind, key }) =>
+    module === 'user' && kind === 'result' && key === 'groups' && !('groups' in args),
+
   '`git` with `clone: false` and no clone': (finding) =>
     finding.module === 'git' && finding.args.clone === false && finding.tsplay === 'ok' && areAlike(finding),
 

@@ -50,7 +50,8 @@ export class Twin {
 
   /** Makes the host as new, installs packages, and leaves apt with the host's own repository only. */
   async prepare(packages: readonly string[]): Promise<void> {
-    await this.lab.fresh(this.name)
+    // ansible-core needs Python 3.13.
+    await this.lab.fresh(this.name, 13)
     if (packages.includes('curl')) await this.lab.install(this.name, 'curl')
     const others = packages.filter((name) => name !== 'curl').join(' ')
     writeFileSync(join(this.root, 'usr/local/bin/twin-package'), packageBuilder, { mode: 0o755 })

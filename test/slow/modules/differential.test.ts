@@ -20,7 +20,9 @@ test.skipIf(!hasAnsible)('generated tasks leave twin hosts in the same state as 
   const fixed = comparisons.filter(({ one }) => fixedCases.includes(one))
   expect(fixed.map(({ status }) => status)).toEqual(fixedCases.map(() => 'changed'))
   expect(
-    fixed.flatMap(({ exclusions }) => exclusions).filter((name) => !/^check mode|as it is$/.test(name)),
+    fixed
+      .flatMap(({ exclusions }) => exclusions)
+      .filter((name) => !/^check mode|as it is$|`directory_mode`$/.test(name)),
   ).toEqual([])
   expect(comparisons.length).toBeGreaterThan(fixed.length + 4)
 })

@@ -146,6 +146,7 @@ ${dice.chance(0.1) ? ':' : write('fstab', variantOf(dice, someLines(draw, lines)
   },
   {
     module: 'apt_repository',
+    packages: ['gpg'],
     weight: 2,
     odds: { update_cache: 1, filename: 0.6, state: 0.4 },
     omitted: 'update_cache_retries update_cache_retry_max_delay install_python_apt validate_certs',
