@@ -78,7 +78,7 @@
 # After the check of the pod network, a node can start a sandbox, so one attempt is enough.
 - name: Start the packaged pods of the nodes that have joined
   import_playbook: k3s/first-pods.yaml
-  when: [kube_distribution === 'k3s', kube_operation.changes === 'joins']
+  when: [kube_distribution === 'k3s', "['all', 'joins'].includes(kube_operation.changes)"]
 
 - name: Uncordon the upgraded nodes, and say what to set in the inventory
   import_playbook: shared/upgraded.yaml

@@ -59,10 +59,6 @@
     - include_role: { name: kube_verify, tasks_from: network }
       when: [*all, kube_checks_network && !k3s_checks_network_early]
 
-    # After that check, a node that has joined can start a sandbox, so one attempt is enough.
-    - include_role: { name: k3s_service, tasks_from: wake-pods }
-      when: [*all, "!kubeCreatesCluster(vars.kube_plan)", "k3sNewNodes(ansible_play_hosts, hostvars).length > 0"]
-
     - import_role: { name: kube_plan, tasks_from: checks/finish }
       when: *all
 

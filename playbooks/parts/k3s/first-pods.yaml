@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
-- part: Starts the packaged pods of the nodes that have joined, in a run without addons.
+- part: Starts the packaged pods of the nodes that have joined a running cluster.
   tsplay_version: 0.10.0-dev
 
 - name: Start the first pods of new nodes
@@ -9,3 +9,4 @@
   roles: [kube_cluster]
   tasks:
     - include_role: { name: k3s_service, tasks_from: wake-pods }
+      when: "!kubeCreatesCluster(vars.kube_plan)"

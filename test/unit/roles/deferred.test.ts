@@ -86,9 +86,9 @@ describe('deferred includes', () => {
     },
   )
 
-  it.each(['ha.yaml', 'kubeadm.yaml'])('leave at most 437 tasks of cluster.yaml to load with %s', (name) => {
+  it.each(['ha.yaml', 'kubeadm.yaml'])('leave at most 440 tasks of cluster.yaml to load with %s', (name) => {
     const { plays } = load('cluster.yaml', true, { inventory: `${root}/inventories/${name}` }).plan
-    expect(allNodes(plays.flatMap(({ nodes }) => nodes)).length).toBeLessThanOrEqual(437)
+    expect(allNodes(plays.flatMap(({ nodes }) => nodes)).length).toBeLessThanOrEqual(440)
   })
 
   it.each(['ha.yaml', 'kubeadm.yaml'])('load no file of a feature that %s does not use', (name) => {
