@@ -2,20 +2,14 @@ import { sharedFunctions } from '../../../transport/session/shared-functions.js'
 import { changedExit } from '../../kit/outcome.js'
 import { hasAcl } from './fragments.js'
 
-/** `fs_private FILE…` removes the inherited ACL of new files. The cp of coreutils 9.7 keeps it if its source has none. */
-const makePrivate = sharedFunctions(`fs_private() {
-  ! command -v setfacl >/dev/null 2>&1 || setfacl --set u::rw,g::-,o::- -- "$@" 2>/dev/null || :
-}
-`)
-
 /**
  * `fs_inherit OLD NEW` copies the ACL and extended attributes of a file to its replacement, as Ansible does. The ACL is copied
  * through an empty file whose mask denies all access, so that the new file is never readable by unauthorized users. Only GNU cp
  * can copy attributes without content; other hosts use `getfacl` if it is installed. Entries from the directory's default ACL go.
  *
- * `fs_inherit_all OLD NEW` also copies the mode. Use it if the mode does not change, as it then grants no extra access.
+ * `fs_inherit_all OLD NEW` also copies the mode. Use it if the mode does not change, as it then grants no extra access. Both need `replaceFile`.
  */
-export const inheritAttributes = sharedFunctions(`${makePrivate}fs_inherit_all() {
+export const inheritAttributes = sharedFunctions(`fs_inherit_all() {
   if [ ! -f "$1" ] || [ -L "$1" ]; then return 0; fi
   fs_private "$2"
   cp --attributes-only --preserve=mode,xattr -- "$1" "$2" 2>/dev/null || fs_inherit "$1" "$2"
@@ -47,8 +41,13 @@ fs_inherit() {
  * with the ID of a new process, so that their names sort by age.
  * If `fs_link` is set, the backup is named after that path. With `fs_inherits`, the backup of a file without an ACL inherits
  * the directory's default ACL, as in Ansible.
+ *
+ * `fs_private FILE…` removes the inherited ACL of new files. The cp of coreutils 9.7 keeps it if its source has none.
  */
-export const replaceFile = sharedFunctions(`${hasAcl}${makePrivate}fs_saved='' fs_link='' fs_inherits=no
+export const replaceFile = sharedFunctions(`${hasAcl}fs_saved='' fs_link='' fs_inherits=no
+fs_private() {
+  ! command -v setfacl >/dev/null 2>&1 || setfacl --set u::rw,g::-,o::- -- "$@" 2>/dev/null || :
+}
 fs_copy_inheriting() {
   fs_copy=$(mktemp "\${2%/*}/.tsplay.XXXXXX") || return 1
   cp --preserve=ownership,timestamps -- "$1" "$fs_copy" && chmod --reference="$1" -- "$fs_copy" && mv -- "$fs_copy" "$2" && return 0
