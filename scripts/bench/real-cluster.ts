@@ -77,7 +77,9 @@ async function runLife(tool: Tool, round: number): Promise<void> {
     }
   } catch (error) {
     const cli = join(import.meta.dirname, '../../dist/runner/cli.cjs')
-    const status = await runUnchecked([process.execPath, cli, 'status', '-i', site.inventory])
+    const status = await runUnchecked([process.execPath, cli, 'status', '-i', site.inventory], {
+      timeoutMs: 120_000,
+    })
     console.error(status.stdout + status.stderr)
     throw error
   } finally {

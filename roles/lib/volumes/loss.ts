@@ -36,16 +36,13 @@ export function describeVolume({ name, claim, released, kind, nodes }: Volume): 
   return label + (notes.length > 0 ? ` (${notes.join(', ')})` : '') + place
 }
 
-/** What the user has agreed to lose: all volumes, or those with these PVCs or PVs. */
-export interface Discards {
-  readonly discardVolumes?: boolean
-  readonly discardClaims?: readonly string[]
-}
-
 export const discardsArgument = z.strictObject({
   discardVolumes: bool.default(false).describe('Whether all volumes may be lost.'),
-  discardClaims: z.array(text).default([]).describe('The PVCs or PVs that may be lost.'),
+  discardClaims: z.array(text).readonly().default([]).describe('The PVCs or PVs that may be lost.'),
 })
+
+/** What the user has agreed to lose. */
+export type Discards = Readonly<Partial<z.output<typeof discardsArgument>>>
 
 export const isDiscarded = (
   { name, claim }: Volume,
